@@ -61,11 +61,15 @@ function formatStatement() {
   <AcctSvcrRef>SAMPLE-${i + 1}</AcctSvcrRef><BkTxCd/><NtryDtls><TxDtls>
   <Refs><EndToEndId>1-000${i + 1}.1</EndToEndId></Refs>${money}</TxDtls></NtryDtls></Ntry>`;
   });
+  const balances = ['OPBD', 'CLBD'].map(
+    (code) => `<Bal><Tp><CdOrPrtry><Cd>${code}</Cd></CdOrPrtry></Tp>
+  <Amt Ccy="EUR">100.00</Amt><CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>${day}</Dt></Dt></Bal>`,
+  );
   return `<?xml version="1.0" encoding="UTF-8"?>
 <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>
 <GrpHdr><MsgId>SAMPLE</MsgId><CreDtTm>${day}T00:00:00</CreDtTm></GrpHdr>
 <Stmt><Id>1</Id><Acct><Id><IBAN>${COMMUNITY_IBAN}</IBAN></Id></Acct>
-${entries.join('\n')}
+${[...balances, ...entries].join('\n')}
 </Stmt></BkToCstmrStmt></Document>`;
 }
 

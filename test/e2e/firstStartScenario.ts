@@ -1,12 +1,15 @@
 // From three empty installations to a trade, in the browser alone: an operator founds a prepaid
 // community, two households join it, and one's solar power reaches the other. It uses the
-// shortest interval that the page offers, and takes about three minutes on the real clock.
+// shortest interval that the page offers, and takes about three minutes on the real clock. The
+// households follow docs/households/first-day.md.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
 import { openBrowser } from '../browser.js';
+import { Reader } from '../screens/reader.js';
+import { BROWSER_FLAGS, type Substitute } from '../screens/screen.js';
 import { until } from '../support/until.js';
 import { ConsolePage } from './consolePage.js';
 
@@ -26,7 +29,7 @@ export interface Scenario {
   readonly backupDir?: string;
   /** Called once the households can trade, to skip the wait for the first shared interval. */
   readonly skipTime?: () => Promise<void>;
-  /** Called at each screen of the first start. */
+  /** Called at each screen of the first start. With it, the manual's pictures are compared too. */
   readonly inspect?: (page: Page, name: string) => Promise<void>;
 }
 
@@ -37,6 +40,8 @@ interface Household {
   readonly exportW: number;
   /** What its page says of a period in which it has traded. */
   readonly trade: RegExp;
+  /** The line of its bill for that trade. */
+  readonly billed: string;
 }
 
 const COMMUNITY = 'Oak Street';
@@ -47,8 +52,21 @@ const HOUSEHOLDS: readonly [Household, Household] = [
     importW: 0,
     exportW: 9000,
     trade: /You gave\s*0\.\d/,
+    billed: 'To neighbours',
   },
-  { name: 'Number 2', meter: '4711', importW: 6000, exportW: 0, trade: /You received\s*0\.\d/ },
+  {
+    name: 'Number 2',
+    meter: '4711',
+    importW: 6000,
+    exportW: 0,
+    trade: /You received\s*0\.\d/,
+    billed: 'From neighbours',
+  },
+];
+const GUIDE = 'docs/households/first-day.md';
+/** The homes run on the real clock. */
+const TIMES: readonly Substitute[] = [
+  [/^(Any moment now|(Today|Tomorrow), about .*)$/, 'about hh:mm'],
 ];
 const FIRST_KWH = 1000;
 /** Two intervals and a deadline for readings pass in the best case. */
@@ -108,6 +126,13 @@ class Person extends ConsolePage {
   }
 }
 
+interface Member {
+  readonly person: Person;
+  readonly reader: Reader;
+  readonly household: Household;
+  readonly meter: Meter;
+}
+
 async function found(operator: Person, { centre, backupDir }: Scenario): Promise<void> {
   const { page, fill, press } = operator;
   await operator.follow('Found a community');
@@ -150,21 +175,27 @@ async function invite(operator: Person, { name }: Household): Promise<string> {
 }
 
 /** Returns the six digits. */
-async function askToJoin(member: Person, { meter }: Household, file: string): Promise<string> {
-  await member.follow('Join as a household');
-  await member.see('Or paste its text');
-  await member.look('invitation');
-  await member.drop(/Drop the invitation/, 'invitation.txt', file);
-  await member.see(`Join ${COMMUNITY}`);
-  await member.see('they cannot be deleted');
-  const registers = { 'Drawn from the grid': `${FIRST_KWH}`, 'Fed into the grid': `${FIRST_KWH}` };
-  await member.fill({ 'Meter number': meter, ...registers });
-  await member.look('meter');
-  await member.press('Ask to join');
-  const digits = await member.page.locator('.digits').innerText();
-  await member.page.reload();
-  await member.see(digits);
-  await member.look('digits');
+async function askToJoin({ person, reader, household }: Member, file: string): Promise<string> {
+  await reader.follow('Join as a household');
+  await person.see('Or paste its text');
+  await person.look('invitation');
+  await person.drop(/Drop the invitation/, 'invitation.txt', file);
+  await person.see(`Join ${COMMUNITY}`);
+  await person.see('they cannot be deleted');
+  await reader.fill('Meter number', household.meter);
+  await reader.fill('Drawn from the grid', `${FIRST_KWH}`);
+  await reader.fill('Fed into the grid', `${FIRST_KWH}`);
+  await person.look('meter');
+  await reader.compare('day-join', { parts: 'h1, form' });
+  await reader.press('Ask to join');
+  const digits = await person.page.locator('.digits').innerText();
+  await person.page.reload();
+  await person.see(digits);
+  await reader.see('Read these digits to your operator');
+  await reader.see('Change the details');
+  await person.look('digits');
+  const substitutes: Substitute[] = [[new RegExp(`^${digits}$`), '123 456']];
+  await reader.compare('day-digits', { parts: 'h1, .read-out', substitutes });
   return digits;
 }
 
@@ -183,52 +214,73 @@ async function topUp(operator: Person, { name }: Household): Promise<void> {
   await operator.submit('Top up', { Amount: '20' });
 }
 
-async function setUpMeter(member: Person, meter: Meter): Promise<void> {
-  const { page } = member;
-  await member.see('You are admitted');
-  await member.look('admitted');
-  assert.match((await member.save('Save the recovery file')).toString(), /busbarhome1/);
-  await member.press('Continue');
-  await member.follow('Set up the meter');
-  await page.getByLabel('How is your meter read?').selectOption('poll');
+async function setUpMeter({ person, reader, meter }: Member): Promise<void> {
+  const { page } = person;
+  await person.see('You are admitted');
+  await person.look('admitted');
+  assert.match(String(await reader.save('Save the recovery file')), /busbarhome1/);
+  await reader.press('Continue');
+  await reader.see('Your first day');
+  await reader.compare('day-steps', { parts: '.section:has(.checklist)', substitutes: TIMES });
+  await reader.follow('Set up the meter');
+  await reader.findField('How is your meter read?').selectOption('poll');
   await page.getByLabel('Web address', { exact: true }).fill(meter.url);
   await page.getByLabel('Field with the kWh drawn').fill('in');
   await page.getByLabel('Field with the kWh fed').fill('out');
-  await member.press('Test');
-  await member.press('Use these settings');
+  await reader.press('Test');
+  const use = reader.findButton('Use these settings');
+  await use.waitFor();
+  await reader.compare('day-meter', { parts: '.note:has(.rows)' });
+  await use.click();
   meter.run();
-  await member.see('Newest value:');
+  await person.see('Newest value:');
 }
 
-async function seeTrade(member: Person, { trade }: Household): Promise<void> {
-  await member.goTo('Prices');
-  await member.page.getByText(trade).first().waitFor({ timeout: TRADE_MS });
+async function findReference({ reader }: Member): Promise<void> {
+  await reader.follow('Today');
+  await reader.follow('Top up');
+  await reader.see('Reference');
+}
+
+async function seeTrade({ person, reader, household }: Member): Promise<void> {
+  await reader.follow('Prices');
+  await person.page.getByText(household.trade).first().waitFor({ timeout: TRADE_MS });
+  await reader.follow('Bill');
+  await reader.see('Breakdown');
+  await person.see(household.billed);
+  await person.page.locator('.seal.proved').first().waitFor();
+  reader.finish();
 }
 
 /** Throws with what the pages and logs say if a step fails. */
 export async function playFirstStart(scenario: Scenario): Promise<void> {
   const { centre, homes, meterHost = '127.0.0.1', inspect } = scenario;
   const operator = new Person(centre, inspect);
-  const members = await Promise.all(
+  const homeowners = await Promise.all(
     ([0, 1] as const).map(async (i) => ({
       person: new Person(homes[i], i === 0 ? inspect : undefined),
       household: HOUSEHOLDS[i],
       meter: await startMeter(meterHost, HOUSEHOLDS[i]),
     })),
   );
-  const people = [operator, ...members.map(({ person }) => person)];
-  const browser = await openBrowser();
+  const people = [operator, ...homeowners.map(({ person }) => person)];
+  const browser = await openBrowser(BROWSER_FLAGS);
   try {
     await Promise.all(people.map((person) => person.claim(browser)));
+    const members = homeowners.map((one, i) => {
+      const skipsPictures = i > 0 || inspect === undefined;
+      return { ...one, reader: new Reader(one.person.page, { path: GUIDE, skipsPictures }) };
+    });
     await found(operator, scenario);
-    for (const { person, household } of members) {
-      const digits = await askToJoin(person, household, await invite(operator, household));
-      await admit(operator, household, digits);
+    for (const member of members) {
+      const digits = await askToJoin(member, await invite(operator, member.household));
+      await admit(operator, member.household, digits);
     }
-    await Promise.all(members.map(({ person, meter }) => setUpMeter(person, meter)));
+    await Promise.all(members.map(setUpMeter));
+    await Promise.all(members.map(findReference));
     for (const { household } of members) await topUp(operator, household);
     await scenario.skipTime?.();
-    await Promise.all(members.map(({ person, household }) => seeTrade(person, household)));
+    await Promise.all(members.map(seeTrade));
     assert.deepEqual(
       people.flatMap(({ faults }) => faults),
       [],
@@ -238,6 +290,6 @@ export async function playFirstStart(scenario: Scenario): Promise<void> {
     throw new Error(`${cause}\n${states.join('\n')}`, { cause });
   } finally {
     await browser.close();
-    for (const { meter } of members) meter.close();
+    for (const { meter } of homeowners) meter.close();
   }
 }

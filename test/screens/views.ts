@@ -24,7 +24,9 @@ export const OPEN_MONTH: readonly View[] = [
 ];
 
 export const CLOSED_MONTH: readonly View[] = [
-  describeConsole('overview', '.checklist .button', { manual: 'docs/operators/console.png' }),
+  describeConsole('overview', '.checklist .button', {
+    manual: { path: 'docs/operators/console.png', height: 920 },
+  }),
   describeConsole('energy', '.energy-view .drawing'),
   describeConsole('accounts', '.asset-change', { hasNoPicture: true }),
   describeConsole('members', '.roster'),
@@ -82,7 +84,7 @@ export const HOUSEHOLD: readonly View[] = [
     name: 'household-today',
     opensWith: '.energy-chart',
     waitsFor: '.seal.proved',
-    manual: 'docs/households/today.png',
+    manual: { path: 'docs/households/today.png', height: 920 },
   },
   {
     name: 'household-market',
@@ -90,6 +92,12 @@ export const HOUSEHOLD: readonly View[] = [
     opensWith: '.worth, .day-curve',
     waitsFor: '.seal.proved, .day-curve',
   },
-  { name: 'household-bill', hash: '/bill', opensWith: '.lead', waitsFor: '.seal.proved' },
+  {
+    name: 'household-bill',
+    hash: '/bill',
+    opensWith: '.lead',
+    waitsFor: '.seal.proved',
+    manual: { path: 'docs/households/bill.png', height: 770 },
+  },
   { name: 'household-community', prepare: openCommunity, opensWith: '.drawing' },
 ];
