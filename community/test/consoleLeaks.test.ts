@@ -126,7 +126,7 @@ test("neither the operator's queries nor the log hold the key; the log names nob
   assert.doesNotMatch(site.log, /Member \d|Side Road|AT009999|hit a bug/);
 });
 
-// A change here belongs in "If a session is stolen" in docs/operators/console.md as well.
+// A change here belongs in "Steps that need the password" in docs/spec/billing.md as well.
 test('only the listed actions work without the password', () => {
   const free = `backups_create bank_assign bank_file_cancel bank_file_confirm bank_file_download
     bank_gap_accept bank_import bank_journal bank_order_mark bank_rules_accept bank_settle

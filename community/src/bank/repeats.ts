@@ -1,4 +1,4 @@
-// Scores the evidence that two reports of one amount are one payment (docs/operators/bank.md,
+// Scores the evidence that two reports of one amount are one payment (docs/spec/bank.md,
 // "Payments that are reported twice").
 import { findReferences } from '../../../formats/src/bank/reference.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';

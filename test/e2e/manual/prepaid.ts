@@ -161,7 +161,6 @@ export async function changeMarkets(centre: Computer): Promise<void> {
   });
   await propose(centre, 'tariffs: tariffs=');
   await propose(centre, 'tariffs: --mechanism uniform');
-  await propose(centre, 'tariffs: residualSharing', { spot: 'street' });
   await centre.type('regulator: keys new', /public key/, {
     ...PASSWORD,
     fill: { regulator: 'grid' },
