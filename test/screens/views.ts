@@ -84,7 +84,7 @@ export const HOUSEHOLD: readonly View[] = [
     name: 'household-today',
     opensWith: '.energy-chart',
     waitsFor: '.seal.proved',
-    manual: { path: 'docs/households/today.png', height: 920 },
+    manual: { path: 'docs/households/today.png', height: 908 },
   },
   {
     name: 'household-market',
