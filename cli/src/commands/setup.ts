@@ -39,7 +39,7 @@ export function register(program: Command): void {
     )
     .option(
       '--interval <minutes>',
-      'length of a metering interval; default: what is usual in the country',
+      "length of a metering interval; default: the market's own, for sharing the country's",
       wholeOption('--interval', { min: 1, max: 1440 }),
     )
     .option('--url <url>', 'address of a TLS proxy at which members reach their pages')
