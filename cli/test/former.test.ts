@@ -69,7 +69,9 @@ test('nodes that share a process are told once to end', async (t) => {
   const configs = names.flatMap((name) => ['--config', nodePaths(dir, name).config]);
   const left = await running(t, 'start', ...configs);
   const ended = once(left, 'exit');
+  writeJson(networkPaths(dir).control, {});
   assert.deepEqual(await endFormerRun(dir, silent), names);
+  assert.ok(!existsSync(networkPaths(dir).control));
   assert.deepEqual(await ended, [null, 'SIGTERM']);
 });
 

@@ -19,7 +19,9 @@ import { served } from '../../rpc/src/methods/serve.js';
 import { METHODS } from '../../rpc/src/methods/table.js';
 import { keysField } from '../../rpc/src/methods/witnessForm.js';
 import { toJson } from '../../rpc/src/protocol/encode.js';
+import { asksOf } from '../../rpc/test/methods/asks.js';
 import { assertFits } from '../../rpc/test/methods/fits.js';
+import { listPricedEvents } from '../../rpc/test/methods/marketEvents.js';
 import { CONTRACTS } from '../../state/src/markets/reputation/tables.js';
 import { SETTLEMENTS, TABLES, TRADES } from '../../state/src/schema.js';
 import type { AnyTable } from '../../state/src/table.js';
@@ -224,6 +226,19 @@ for (const mechanism of TRADING_MECHANISMS.filter((one) => hasParam(one, 'anonym
     const deals = [...world.entries(TRADES), ...world.entries(CONTRACTS)];
     const buyers = new Set(deals.map(({ value }) => printAccount(value.buyer)));
     assert.deepEqual(buyers, new Set(['mill', 'flat'].map((name) => village.accountOf(name))));
+    const market = village.view.chain.markets[0]?.id ?? '';
+    const events = listPricedEvents(village.view).filter(({ price }) => price !== null);
+    const period = events[0]?.period ?? assert.fail('no event has a price');
+    const parts = events.filter((event) => event.period === period);
+    const total = asksOf(village.view).market_prices({
+      market,
+      to: BigInt(period) + 1n,
+      periods: 1,
+    });
+    const energyWh = parts.reduce((sum, one) => sum + Number(one.energyWh), 0);
+    const money = parts.reduce((sum, one) => sum + Number(one.energyWh) * Number(one.price), 0);
+    assert.equal(energyWh, Number(total.energies[0]));
+    assert.ok(Math.abs(money / energyWh - Number(total.prices[0])) <= 1);
   });
 
 test('without the parameter, the same walk finds the accounts', async () => {

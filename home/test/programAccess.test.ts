@@ -28,7 +28,7 @@ const PATHS = [
 ];
 /** Beside the methods of a node that read. Add a method only after asking what it reveals. */
 const READS = `my_home my_periods my_days my_statement
-  my_devices my_forecasts my_prices my_plan my_news my_market
+  my_devices my_forecasts my_prices my_plan my_news my_market my_balance
   my_order_get my_events my_program rpc.discover`.split(/\s+/);
 const SPENDS = ['my_order', 'my_order_cancel', 'my_send'];
 

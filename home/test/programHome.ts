@@ -120,7 +120,12 @@ export class ProgramHome {
         this.isDropping ? { status: 'accepted' } : node.call('tx_submit', { bytes }),
       tellAll: (ask: (to: typeof node) => Promise<void>) => ask(node),
     } as unknown as KeeperOptions);
-    const access = createProgramAccess({ programs, keeper, events: { tell: () => undefined } });
+    const access = createProgramAccess({
+      programs,
+      keeper,
+      events: { tell: () => undefined },
+      proveBalance: () => assert.fail(),
+    });
     // The tables that these tests do not call need no implementation.
     const given: object = { account: village.walletOf(name).id, keeper, programs: access };
     const options = new Proxy(given, { get: (all, part) => Reflect.get(all, part) ?? {} });

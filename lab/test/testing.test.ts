@@ -1,6 +1,8 @@
 // `busbar/testing`, as a developer uses it. See also test/e2e/orderToBill.test.ts.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
+import { openSocket } from '../../operator/src/connection/socket.js';
+import { type FollowedEvent, followEvents } from '../../rpc/src/client/follow.js';
 import { connectNode, formatUnits, hasCode } from '../../sdk/src/sdk.js';
 import { until } from '../../test/support/until.js';
 import { startChain, type TestChainOptions } from '../src/testing/testing.js';
@@ -40,6 +42,62 @@ test('a revert brings back time, money, orders and meters, as often as it is ask
   assert.deepEqual(await buyer.getBalance(), before);
 });
 
+/** Takes items only while it is asked, so the watcher sees nothing of a revert as it happens. */
+async function takeUntil<T>(items: AsyncIterator<T>, isLast: (item: T) => boolean): Promise<T[]> {
+  const taken: T[] = [];
+  do taken.push((await items.next()).value);
+  while (!isLast(taken.at(-1) as T));
+  return taken;
+}
+
+test('after a revert, every watcher goes on from the restored time', async (t) => {
+  const { chain, seller, buyer } = await start(t);
+  const node = await connectNode({ url: chain.url, token: chain.token, signer: buyer.signer });
+  const options = { signal: t.signal };
+  const [homeEvents, nodeEvents] = [buyer.watchEvents(options), node.watchEvents(options)];
+  const prices = [buyer.watchPrices(options), node.watchPrices(options)];
+  const periods = node.watchPeriods(options);
+  const streamed: FollowedEvent['data'][] = [];
+  t.after(
+    followEvents({
+      connect: () => openSocket(chain),
+      topics: ['market:spot'],
+      onEvent: ({ data }) => data.price && streamed.push(data),
+    }),
+  );
+  await buyer.setBalance('50');
+  await takeUntil(homeEvents, (event) => event.type === 'balance' && event.available === '50');
+  await takeUntil(nodeEvents, (event) => event.available === '50');
+  await Promise.all(prices.map((watcher) => watcher.next()));
+  const id = await chain.snapshot();
+  for (const [bid, price, units] of [
+    ['0.20', '0.15', '1500'],
+    ['0.30', '0.2', '2000'],
+  ] as const) {
+    const { start } = (await periods.next()).value;
+    await seller.placeOrder(SELL);
+    const order = await buyer.placeOrder({ ...BUY, price: bid });
+    assert.deepEqual(order.start, start);
+    await chain.advanceTo('delivery', start);
+    for (const watcher of prices) {
+      const { value } = await watcher.next();
+      assert.deepEqual([value.start, value.price], [start, price]);
+    }
+    const events = await takeUntil(homeEvents, (one) => one.type === 'order' && one.order.isFinal);
+    const states = events.flatMap((one) => (one.type === 'order' ? [one.order.state] : []));
+    assert.deepEqual(states, ['placed', 'revealed', 'filled']);
+    const { available, locked } = await node.getBalance();
+    const [first] = await takeUntil(
+      nodeEvents,
+      (one) => one.available === available && one.locked === locked,
+    );
+    assert.ok(first && first.available !== '50' && first.time < start);
+    const cleared = await until('the event of the clearing', () => streamed.shift());
+    assert.deepEqual([cleared.step, cleared.price, cleared.energyWh], ['clear', units, '1000']);
+    await chain.revert(id);
+  }
+});
+
 for (const market of ['uniform', 'continuous', 'two-round', 'neighbourhood', 'reputation'] as const)
   test(`orders meet in the market ${market}`, async (t) => {
     const { chain, seller, buyer } = await start(t, { market });
@@ -54,7 +112,14 @@ test('a metered market bills what the meters count', async (t) => {
   const { chain, seller, buyer } = await start(t, { market: 'metered' });
   await seller.setMeter({ exportKwh: '1' });
   await buyer.setMeter({ importKwh: '1' });
+  const id = await chain.snapshot();
+  const prices = buyer.watchPrices({ signal: t.signal });
+  await prices.next();
   await chain.advanceTo('settled');
+  const watched = await takeUntil(prices, ({ kwh }) => kwh === '1');
+  await chain.revert(id);
+  await chain.advanceTo('settled');
+  assert.deepEqual(await takeUntil(prices, ({ kwh }) => kwh === '1'), watched);
   const [price] = await buyer.getPrices({ count: 1 });
   assert.deepEqual([price?.kwh, price?.price], ['1', '0.19']);
   const [from, to] = [String(price?.start.getTime()), String(chain.now.getTime())];

@@ -19,5 +19,5 @@ export function createNodeClock(genesis: ClockGenesis, stepped?: Clock): NodeClo
     const ms = chainStartMs + BigInt(rate) * (BigInt(Math.floor(wallMs())) - wallStartMs);
     return ms < 0n ? 0n : ms;
   };
-  return { monotonicMs, chainNowMs, stepped };
+  return { monotonicMs, chainNowMs, stepped, lastRevert: stepped?.lastRevert };
 }

@@ -1,7 +1,7 @@
 // The least that the loop needs of the world: time, timers, links to peers, a place to stop.
 import type { ProtocolError } from '../../core/src/errors.js';
 import type { PublicKey } from '../../core/src/ids.js';
-import type { Clock } from '../../rpc/src/client/clock.js';
+import type { Clock, Revert } from '../../rpc/src/client/clock.js';
 import type { NetCounter } from './net/transport.js';
 
 export interface NodeClock {
@@ -11,6 +11,7 @@ export interface NodeClock {
   chainNowMs(): bigint;
   /** The timers of consensus, if the clock is stepped. Upkeep still runs in real time. */
   readonly stepped?: Timers | undefined;
+  readonly lastRevert?: Revert | undefined;
 }
 
 export type Timers = Pick<Clock, 'after'>;

@@ -1,10 +1,11 @@
 // Reads prices and coming periods. A home passes these calls on to a node, so both use this code.
 import { hasTrait } from '../../core/src/mechanismTraits.js';
-import { hasResult } from '../../client/src/agent/outcome.js';
+import { hasResult, isTrading } from '../../client/src/agent/outcome.js';
 import type { ParamsOf, ResultOf } from '../../rpc/src/client/typedClient.js';
 import type { Units } from './amounts.js';
 import { ProtocolError } from './errors.js';
 import { refuse } from './requests.js';
+import { followReverts } from './reverts.js';
 import type { Call, CallOptions } from './transport.js';
 import type { Balance, InMarket, ListOptions, Period, Price, WatchOptions } from './types.js';
 import { endOnAbort, retry, sleep } from './waiting.js';
@@ -117,6 +118,20 @@ export class MarketReader {
     return period;
   }
 
+  /** The first period whose price was not final yet at a time, by the market's schedule. */
+  async #findFirstOpen(market: MarketNow, timeMs: number, options: CallOptions): Promise<number> {
+    const wasOpen = async (period: number): Promise<boolean> => {
+      const params = { market: market.id, period: String(period) };
+      const { phases, settlement } = await this.#call('market_period', params, options);
+      if (hasTrait(market.mechanism, 'sharesByMeter')) return Number(settlement.settleAt) > timeMs;
+      return phases.some(({ name, end }) => isTrading(name) && Number(end) > timeMs);
+    };
+    let period = Math.floor(timeMs / market.periodMs);
+    while (!(await wasOpen(period))) period++;
+    while (period > 0 && (await wasOpen(period - 1))) period--;
+    return period;
+  }
+
   #pause({ periodMs }: MarketNow, signal: AbortSignal | undefined): Promise<void> {
     const { rate, isStepped } = this.#source;
     const ms = isStepped ? 0 : periodMs / rate / POLLS_PER_PERIOD;
@@ -152,16 +167,25 @@ export class MarketReader {
 
   async *#followPrices(options: WatchOptions & InMarket): AsyncIterable<Price> {
     const after = parseCursor(options.cursor);
+    const findRevert = await followReverts(this.#source, options);
     const market = await retry(() => this.fetchMarket(options), options);
-    const newest = await retry(() => this.#findNewestFinal(market, options), options);
+    let newest = await retry(() => this.#findNewestFinal(market, options), options);
     let next = after === undefined ? Math.max(0, newest) : after + 1;
     for (;;) {
-      const isFinal = (): Promise<boolean> => this.#isPriceFinal(market, next, options);
       // Where the node has forgotten the first period of a backlog, this throws HISTORY_PRUNED.
-      while (!(await retry(isFinal, options))) await this.#pause(market, options.signal);
-      const to = Math.min(Math.max(next, newest) + 1, next + MAX_COUNT);
-      yield* await retry(() => this.#list(market, [next, to], options), options);
+      const isFinal = await retry(() => this.#isPriceFinal(market, next, options), options);
+      const to = isFinal ? Math.min(Math.max(next, newest) + 1, next + MAX_COUNT) : next;
+      const prices = await retry(() => this.#list(market, [next, to], options), options);
+      const revert = await findRevert();
+      if (revert !== undefined) {
+        const findOpen = () => this.#findFirstOpen(market, Number(revert.time), options);
+        newest = (await retry(findOpen, options)) - 1;
+        next = Math.min(next, newest + 1);
+        continue;
+      }
+      yield* prices;
       next = to;
+      if (!isFinal) await this.#pause(market, options.signal);
     }
   }
 
@@ -188,12 +212,18 @@ export class MarketReader {
     complete: (periods: Period[]) => Promise<T[]>,
     isReady: (item: T) => boolean,
   ): AsyncIterable<T> {
-    for (let last = parseCursor(options.cursor) ?? -1; ;) {
+    let last = parseCursor(options.cursor) ?? -1;
+    const findRevert = await followReverts(this.#source, options);
+    for (;;) {
       const market = await retry(() => this.#fetchWithNotice(options), options);
       const { nowMs, nextMs, periodMs, deadlineMs = nowMs } = market;
       const period = nextMs / periodMs;
       const list = async (): Promise<T[]> => complete(await this.#listNext(market, 1, options));
       const items = period > last ? await retry(list, options) : [];
+      if ((await findRevert()) !== undefined) {
+        last = -1;
+        continue;
+      }
       const canWait = deadlineMs - nowMs > periodMs / 2;
       if (period <= last || (canWait && !items.every(isReady))) {
         await this.#pause(market, options.signal);

@@ -1,10 +1,13 @@
 // `busbar dev --step`: four node processes, whose clock a program moves over JSON-RPC.
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createNodeClock } from '../../node/src/clock.js';
 import { SteppedClock } from '../../node/src/stepping/steppedClock.js';
+import { PROGRAM } from '../../operator/src/installation.js';
+import { until } from '../support/until.js';
 import { genesisOf } from './audit.js';
 import { DevNetwork, reporting } from './devNetwork.js';
 import { inviteHomes } from '../../community/src/members/invitations.js';
@@ -78,15 +81,36 @@ test(
 );
 
 test(
-  'after a revert, the same steps give the same trades',
-  told(async () => {
+  'after a revert, the same steps give the same trades, and busbar watch prints them again',
+  told(async (t) => {
     const { time } = await net.control('dev_advance', { ms: `${4 * PERIOD_MS}` });
     const { id } = await net.control('dev_snapshot', {});
+    const cursor = `${await net.tip()}:0`;
+    const watch = spawn(process.execPath, [
+      PROGRAM,
+      'watch',
+      'market',
+      '--cursor',
+      cursor,
+      '--dir',
+      net.dir,
+    ]);
+    t.after(() => watch.kill());
+    let printed = '';
+    watch.stdout.on('data', (text) => {
+      printed += text;
+    });
     const trade = async () => {
+      printed = '';
       await net.control('dev_advance', { ms: `${3 * PERIOD_MS}` });
       const prices = await net
         .client('centre')
         .call('market_prices', { market: 'spot', periods: '3' });
+      const traded = prices.energies.filter((wh) => wh !== '0');
+      await until(
+        () => printed,
+        () => traded.every((wh) => printed.includes(`"energyWh":"${wh}"`)),
+      );
       return [prices.from, prices.energies, prices.prices];
     };
     const first = await trade();

@@ -1,4 +1,5 @@
 // Reference pages from state, node and rpc: kinds of leaves, metrics, JSON-RPC methods.
+import type { z } from 'zod';
 import type { Field } from '../../core/src/codec/codec.js';
 import { METRICS, type MetricRow } from '../../node/src/health/metrics.js';
 import { METHODS } from '../../rpc/src/methods/table.js';
@@ -10,10 +11,9 @@ import {
   schemaOf,
   wordsOf,
 } from '../../rpc/src/methods/openrpc.js';
-import { MY_METHODS } from '../../client/src/my/my.js';
-import { PHONE_METHODS } from '../../home/src/phones/methods.js';
-import { PROGRAM_METHODS, TOKEN_METHODS } from '../../client/src/my/programMethods.js';
-import { SETUP_METHODS } from '../../home/src/setup/methods.js';
+import { EVENT_FORMS } from '../../rpc/src/methods/eventForms.js';
+import { myEvent } from '../../client/src/my/programMethods.js';
+import { HOME_METHODS, NODE_METHODS } from '../../home/src/serve/household.js';
 import { TABLES } from '../../state/src/schema.js';
 import { headings, recordDocs } from './docstrings.js';
 import { fieldRows } from './fields.js';
@@ -106,11 +106,11 @@ function formOf(schema: Schema): string {
 const EVERYWHERE = new Set(['at', 'cursor']);
 
 /** A row for each value of an answer, at any depth; of forms that come again only the first. */
-function answerRows(answer: Schema): readonly (readonly string[])[] {
+function answerRows(answer: Schema, omitted = EVERYWHERE): readonly (readonly string[])[] {
   const first = new Map<string, string>();
   const rowsOf = ({ properties = {}, required = [] }: Schema, path: string): string[][] =>
     Object.entries(properties).flatMap(([name, schema]) => {
-      if (path === '' && EVERYWHERE.has(name)) return [];
+      if (path === '' && omitted.has(name)) return [];
       const [one = schema] = schema.anyOf?.filter(({ type }) => type !== 'null') ?? [];
       const inner = one.items ?? one;
       const at = `${path}${name}`;
@@ -133,17 +133,26 @@ function answerRows(answer: Schema): readonly (readonly string[])[] {
 
 type Methods = Readonly<Record<string, Described & { readonly household?: true }>>;
 
+const printEvent = (form: z.ZodType): readonly string[] =>
+  table(['field', 'form', 'what'], answerRows(schemaOf(form), new Set()));
+
+/** Says who besides a node serves one of its methods. */
+function markMethod(name: string, { household }: Methods[string]): string {
+  if (name in NODE_METHODS || name === 'rpc.discover') return '; *home*';
+  return household === true ? '; *link*' : '';
+}
+
 function methodsOf(methods: Methods): readonly string[] {
   const document = openRpc(methods) as {
     readonly methods: readonly { readonly name: string; readonly params: readonly Descriptor[] }[];
   };
   return document.methods.flatMap(({ name, params }) => {
     const method = methods[name] as Methods[string];
-    const { scope, household, summary, hidden, result } = method;
+    const { scope, summary, hidden, result } = method;
     return [
       `## ${name}`,
       '',
-      `${summary} Scope: ${code(scope)}${household === true ? '; *home*' : ''}.`,
+      `${summary} Scope: ${code(scope)}${markMethod(name, method)}.`,
       ...(hidden === undefined ? [] : ['', hidden]),
       '',
       ...table(
@@ -171,8 +180,12 @@ export function home(): Page {
     '`proved` if the home program verified it, or else the name of the node in `toldBy`.',
     "A [program's token](../developers/tokens.md) may call only some of these methods.",
     '',
-    ...methodsOf({ ...PROGRAM_METHODS, ...TOKEN_METHODS }),
-    ...methodsOf({ ...MY_METHODS, ...PHONE_METHODS, ...SETUP_METHODS }),
+    ...methodsOf(HOME_METHODS),
+    '## Events',
+    '',
+    'A home has no `events_subscribe`. Its method [my_events](#my_events) returns these events.',
+    '',
+    ...myEvent.options.flatMap((form) => [`### ${form.shape.type.value}`, '', ...printEvent(form)]),
   ];
   return {
     file: 'home.md',
@@ -197,9 +210,25 @@ export function rpc(): Page {
     '`at` gives the height and status (`final`, `confirmed`) of the block that a response ' +
       'refers to.',
     'A long list comes in pages, which may be empty; pass the returned `cursor` to get the next.',
-    'A home program may call the methods marked *home* over its connection to a node.',
+    '',
+    'A node serves every method on this page, and none of [home.md](home.md). A home also serves',
+    'those marked *home*. It does not serve those marked *link*, but may call them itself over its',
+    'link to a node. [Events](#events) lists the topics of `events_subscribe` and their data.',
     '',
     ...methodsOf(METHODS),
+    '## Events',
+    '',
+    'After [events_subscribe](#events_subscribe), a node sends notifications with the method',
+    '`event`. Their parameters are `subscription`, `cursor`, `topic` and `data`. These are the',
+    'topics, each with the fields of its `data`.',
+    '',
+    ...Object.entries(EVENT_FORMS).flatMap(([topic, { summary, forms }]) => [
+      `### ${topic}`,
+      '',
+      summary,
+      '',
+      ...forms.flatMap(printEvent),
+    ]),
   ];
   return { file: 'rpc.md', title: 'JSON-RPC', source: 'rpc/src/methods/table.ts', body };
 }

@@ -1,10 +1,12 @@
 // A member creates a token in the web UI and revokes it; a page of another origin uses it.
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
+import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { Community } from '../../home/test/community.js';
@@ -61,6 +63,8 @@ test('a token is created, used from a page and revoked', { skip: noBrowser }, as
   await press('Create token');
   const home = { url, token: await tab.getByText(/^bbp_/).innerText() };
   await tab.getByText(`url: '${url}/'`).waitFor();
+  const command = await tab.getByText(/^curl '/).innerText();
+  assert.match((await promisify(execFile)('sh', ['-c', command])).stdout, /"moneyDecimals":\d/);
   await findBarriers(tab, 'token');
   await tab.keyboard.press('Escape');
 

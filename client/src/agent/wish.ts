@@ -4,6 +4,8 @@ import type { PeriodIndex } from '../../../core/src/amount.js';
 import { CODES, type ErrorCode, type ErrorData, ProtocolError } from '../../../core/src/errors.js';
 import { MY_MAX_CHANGES, MY_WISH_AHEAD_MS } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
+import { describeBounds } from '../../../rpc/src/methods/orderBounds.js';
+import { limitOf } from '../../../state/src/tx/locks.js';
 import type { Bid } from './bid.js';
 import type { OwnAccount } from './chain.js';
 import { lockOf, refuseBid } from './decide.js';
@@ -23,13 +25,15 @@ export interface When {
 export interface WishRefusal {
   readonly code: ErrorCode;
   readonly data?: ErrorData;
+  /** Says more than the code's meaning. */
+  readonly reason?: string;
 }
 
 /** Wall ms that a change needs to reach the chain. */
 export const LEAD_MS = 2000;
 
-export const createWishError = ({ code, data }: WishRefusal): ProtocolError =>
-  new ProtocolError(code, `nothing was changed: ${CODES[code].meaning}`, data);
+export const createWishError = ({ code, data, reason }: WishRefusal): ProtocolError =>
+  new ProtocolError(code, `nothing was changed: ${reason ?? CODES[code].meaning}`, data);
 
 /** Throws WRONG_PERIOD. */
 export function findPlace({ id, periodMs }: MarketConfig, startMs: bigint): Place {
@@ -89,7 +93,11 @@ function refuseSaid(
   if (others.some(({ side, energyWh }) => energyWh > 0n && side !== bid.side))
     return { code: 'WRONG_SIDE', data: { period: String(period) } };
   const code = refuseBid(work, bid, { account, freed: freedBy(work, promised, account) });
-  return code && { code };
+  if (code === undefined) return undefined;
+  const { priceDecimals } = home.chain;
+  const maxWh = limitOf(account, market, bid.side);
+  const reason = describeBounds(code, { market, priceDecimals, maxWh, ...bid });
+  return reason === undefined ? { code } : { code, reason };
 }
 
 /** What the bid holds that the new one takes the place of. */

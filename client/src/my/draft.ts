@@ -6,6 +6,7 @@ import { textWire } from '../../../core/src/codec/text.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { accountIn } from '../../../core/src/ids.js';
 import { BODIES, type BodyOf, type TxKind } from '../../../core/src/tx.js';
+import { EXPECTED_INTEGER } from '../../../rpc/src/methods/forms.js';
 
 type Json = Readonly<Record<string, unknown>>;
 type AnyField = Field<unknown>;
@@ -41,7 +42,9 @@ export function bodyIn(kind: string, json: Json): { kind: TxKind; body: BodyOf<T
   const body = Object.entries(fields).map(([name, field]) => {
     const value = valueIn(field, json[name]);
     if (value !== MISFIT) return [name, value];
-    throw new ProtocolError('USAGE', `body.${name}: expected ${field.name}`, { field: name });
+    const isWide = field.fromWire(1n) === 1n;
+    const expected = isWide ? EXPECTED_INTEGER : `expected ${field.name}`;
+    throw new ProtocolError('USAGE', `body.${name}: ${expected}`, { field: name });
   });
   return { kind, body: Object.fromEntries(body) as BodyOf<TxKind> };
 }

@@ -55,7 +55,7 @@ const stamp = {
   at: integer('when the home recorded the event, chain ms'),
 };
 
-const event = z.discriminatedUnion('type', [
+export const myEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('order'), ...stamp, order }).describe('an order has changed'),
   z
     .object({
@@ -83,7 +83,24 @@ const ownMarket = marketId.describe("default: the market that settles the home's
 const waitMs = (until: string) =>
   count(`wait up to so many ms (at most ${MY_MAX_WAIT_MS}) until ${until}; default: 0`).optional();
 
+const units = {
+  currency: text('currency of the community'),
+  priceDecimals: z.number().describe('decimal places of prices: with 4, "2500" is 0.25 per kWh'),
+  moneyDecimals: z.number().describe('decimal places of money: with 7, "2500000" is 0.25'),
+};
+
 export const PROGRAM_METHODS = {
+  my_balance: method({
+    scope: 'read',
+    summary: "Returns the member's proved balance, and the units of prices and money.",
+    params: z.strictObject({}),
+    result: z.object({
+      available: signed('money that is free'),
+      locked: integer('money that orders and trades have locked'),
+      arrears: integer('money that the member owes'),
+      ...units,
+    }),
+  }),
   my_market: method({
     scope: 'read',
     summary: "Returns a market's prices and limits, and the next period that takes an order.",
@@ -92,6 +109,7 @@ export const PROGRAM_METHODS = {
       market: marketId,
       mechanism: text('mechanism of the market'),
       periodMs: integer('length of a delivery period, ms'),
+      ...units,
       retail: integer("the grid's selling price per kWh"),
       feedIn: integer("the grid's buying price per kWh"),
       tick: integer('the price of an order is a multiple of this'),
@@ -148,10 +166,7 @@ export const PROGRAM_METHODS = {
       waitMs: waitMs('there is an event'),
     }),
     result: z.object({
-      events: list(event).describe(
-        'each has `type`, `cursor`, `at` and, by type: order {order}, price {market, start, ' +
-          'price, energyWh}, balance {available, locked}, news {news}',
-      ),
+      events: list(myEvent).describe('the section Events has the fields of each type'),
       cursor: text('pass this to the next call'),
     }),
   }),
@@ -205,4 +220,4 @@ export type ProgramMethods = {
 
 export type MyOrder = z.input<typeof order>;
 export type MyProgram = z.input<typeof program>;
-export type MyEvent = z.input<typeof event>;
+export type MyEvent = z.input<typeof myEvent>;

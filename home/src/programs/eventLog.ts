@@ -10,7 +10,20 @@ type Unstamped<Event> = Event extends MyEvent ? Omit<Event, 'cursor' | 'at'> : n
 export type NewEvent = Unstamped<MyEvent>;
 
 const LOG_ID = 'log';
+const RESTORED = 'restored';
 const HEAD = 'event/';
+
+const createLogId = (): string => randomBytes(4).toString('hex');
+
+/**
+ * After a test's revert, numbers are given out again. The log therefore gets a new id, and a cursor
+ * with another id continues after the restored events at the latest.
+ */
+export function markRestored(keep: Keep): void {
+  const newest = [...keep.entries()].findLast(([name]) => name.startsWith(HEAD));
+  keep.put(RESTORED, newest?.[0].slice(HEAD.length) ?? '0');
+  keep.put(LOG_ID, createLogId());
+}
 
 export class EventLog {
   readonly #keep: Keep;
@@ -20,6 +33,8 @@ export class EventLog {
   /** As JSON, oldest first. */
   readonly #texts: string[] = [];
   #newest = 0;
+  /** The newest event that the last revert restored; undefined: there was no revert. */
+  #restored: number | undefined;
 
   /** `now`: chain ms. */
   constructor(keep: Keep, now: () => number) {
@@ -27,6 +42,7 @@ export class EventLog {
     this.#now = now;
     for (const [name, text] of keep.entries()) {
       if (name === LOG_ID) this.#id = text;
+      if (name === RESTORED) this.#restored = Number(text);
       if (!name.startsWith(HEAD)) continue;
       const number = Number(name.slice(HEAD.length));
       // If a line was deleted from the file, only the events after it are complete.
@@ -43,7 +59,7 @@ export class EventLog {
 
   start(): void {
     if (this.#id !== undefined) return;
-    const id = randomBytes(4).toString('hex');
+    const id = createLogId();
     this.#keep.put(LOG_ID, id);
     this.#id = id;
   }
@@ -74,8 +90,10 @@ export class EventLog {
     const [, id, number] = /^([0-9a-f]+):(\d{1,15})$/.exec(cursor) ?? [];
     if (id === undefined)
       throw new ProtocolError('USAGE', 'cursor: expected a cursor that my_events returned');
-    const from = Number(number) - (this.#newest - this.#texts.length);
-    if (id !== this.#id || from < 0 || from > this.#texts.length)
+    const last = id === this.#id ? Number(number) : this.#restored;
+    const after = Math.min(Number(number), last ?? 0);
+    const from = after - (this.#newest - this.#texts.length);
+    if (last === undefined || from < 0 || from > this.#texts.length)
       throw new ProtocolError(
         'HISTORY_PRUNED',
         `this home does not have the events after that cursor; it keeps its newest ` +
@@ -83,6 +101,6 @@ export class EventLog {
       );
     const page = this.#texts.slice(from, from + MY_MAX_EVENTS);
     const events = page.map((text) => JSON.parse(text) as MyEvent);
-    return { events, cursor: events.at(-1)?.cursor ?? cursor };
+    return { events, cursor: events.at(-1)?.cursor ?? `${this.#id}:${after}` };
   }
 }

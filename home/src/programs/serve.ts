@@ -1,5 +1,6 @@
 // The methods of methods.ts for one caller, and the list of what a program's token may call.
 import type { z } from 'zod';
+import { MONEY_MORE } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { METHODS } from '../../../rpc/src/methods/table.js';
@@ -23,6 +24,9 @@ interface ServeOptions {
   readonly programs: Programs;
   readonly keeper: Keeper;
   readonly events: Pick<HomeEvents, 'tell'>;
+  readonly proveBalance: () => Promise<
+    Readonly<Record<'available' | 'locked' | 'arrears', bigint>>
+  >;
 }
 
 export interface ProgramAccess {
@@ -37,6 +41,11 @@ type Handlers<Table extends Readonly<Record<string, { readonly params: z.ZodType
     asked: z.output<Table[M]['params']>,
   ) => ProgramMethods[M]['result'] | Promise<ProgramMethods[M]['result']>;
 };
+
+function describeUnits({ options: { home } }: Programs) {
+  const { priceDecimals } = home.chain;
+  return { currency: home.currency, priceDecimals, moneyDecimals: priceDecimals + MONEY_MORE };
+}
 
 async function describeMarket(
   { programs, keeper }: ServeOptions,
@@ -54,6 +63,7 @@ async function describeMarket(
     market: market.id,
     mechanism: market.mechanism,
     periodMs: String(market.periodMs),
+    ...describeUnits(programs),
     retail: String(market.params.retail),
     feedIn: String(market.params.feedIn),
     tick: String(market.params.tick),
@@ -78,6 +88,15 @@ function createHandlers(options: ServeOptions, caller: Caller): Handlers<typeof 
     return waiting.wait({ caller: caller?.id, waitMs, read: readIfValid, isDone });
   };
   return {
+    async my_balance() {
+      const { available, locked, arrears } = await options.proveBalance();
+      return {
+        available: String(available),
+        locked: String(locked),
+        arrears: String(arrears),
+        ...describeUnits(programs),
+      };
+    },
     my_market: ({ market }) => describeMarket(options, market),
     my_order: (asked) => ({ order: programs.act(() => orders.place(caller, asked)) }),
     my_order_cancel: ({ id }) => ({ order: programs.act(() => orders.cancel(caller, id)) }),

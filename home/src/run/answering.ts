@@ -13,7 +13,7 @@ export function answering(
   let rpc: RunningHome['rpc'] | undefined;
   return async (...request) => {
     if (rpc !== undefined) return rpc(...request);
-    const [{ household }, { keeperOf }, { createSetupKeeper }] = await Promise.all([
+    const [{ household, proveBalance }, { keeperOf }, { createSetupKeeper }] = await Promise.all([
       import('../serve/household.js'),
       import('./owner.js'),
       import('../setup/keeper.js'),
@@ -24,6 +24,7 @@ export function answering(
       keeper,
       programs: owner.programs,
       events: owner.events,
+      proveBalance: () => proveBalance(asking),
     });
     rpc ??= household(
       { ...asking, keeper, programs, setup: createSetupKeeper({ ...owner, ...setup }) },

@@ -5,6 +5,7 @@
 import { discoverParams, openRpc } from '../../../rpc/src/methods/openrpc.js';
 import { leafQuestion } from '../../../client/src/verify/proven.js';
 import { METHODS } from '../../../rpc/src/methods/table.js';
+import { present } from '../../../core/src/assert.js';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
@@ -83,6 +84,15 @@ export function askNode(
 /** An answer may be a moment old: one verified header serves a page that asks ten questions. */
 const MAX_AGE_MS = 2000;
 
+export async function proveBalance({
+  account,
+  state,
+}: Pick<HouseholdOptions, 'account' | 'state'>) {
+  const question = present(leafQuestion(state.chain, 'account_get', { account }), 'it is provable');
+  const { value } = await state.ask(question, MAX_AGE_MS);
+  return value as Readonly<Record<'available' | 'locked' | 'arrears', bigint>>;
+}
+
 async function answer(options: HouseholdOptions, name: string, params: Params): Promise<Verbatim> {
   const { account, state, nodes } = options;
   const prove = async (): Promise<Verbatim | undefined> => {
@@ -106,31 +116,32 @@ export const ON_A_SOCKET = /^events_/;
 /** Only the home itself reports or withdraws its alarm. */
 const OWN_WORK = 'home_reportAlarm';
 
-const asked = Object.fromEntries(
+/** The methods of a node that a home serves too. */
+export const NODE_METHODS = Object.fromEntries(
   Object.entries(METHODS).filter(
     ([name, { household }]) => household === true && !ON_A_SOCKET.test(name) && name !== OWN_WORK,
   ),
 );
 
+/** Only a home has these. */
+export const HOME_METHODS = {
+  ...PROGRAM_METHODS,
+  ...TOKEN_METHODS,
+  ...MY_METHODS,
+  ...PHONE_METHODS,
+  ...SETUP_METHODS,
+  ...EVCC_METHODS,
+};
+
 const discover: Method = {
   scope: 'read',
   params: discoverParams,
-  call(_, given) {
-    const methods = {
-      ...MY_METHODS,
-      ...PHONE_METHODS,
-      ...SETUP_METHODS,
-      ...EVCC_METHODS,
-      ...asked,
-    };
-    return new Verbatim(
-      openRpc({ ...methods, ...PROGRAM_METHODS, ...TOKEN_METHODS }, discoverParams.parse(given)),
-    );
-  },
+  call: (_, given) =>
+    new Verbatim(openRpc({ ...HOME_METHODS, ...NODE_METHODS }, discoverParams.parse(given))),
 };
 
 export function householdMethods(options: HouseholdOptions): Methods {
-  const told = Object.entries(asked).map(([name, { scope, params }]): [string, Method] => [
+  const told = Object.entries(NODE_METHODS).map(([name, { scope, params }]): [string, Method] => [
     name,
     { scope, params, call: (_, given) => answer(options, name, given) },
   ]);

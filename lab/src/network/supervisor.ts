@@ -4,7 +4,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, fstatSync, openSync, readSync, renameSync, statSync } from 'node:fs';
 import { assert } from '../../../core/src/assert.js';
 import { listHeapArguments } from '../../../node/src/process/heap.js';
-import { STEPPED_CLOCK_VARIABLE } from '../../../node/src/stepping/parentChannel.js';
+import {
+  LAST_REVERT_VARIABLE,
+  STEPPED_CLOCK_VARIABLE,
+} from '../../../node/src/stepping/parentChannel.js';
 import { stepChild } from '../stepping/childProcess.js';
 import type { Stepper } from '../stepping/stepper.js';
 
@@ -104,7 +107,10 @@ export class Supervisor {
     const log = openSync(program.logFile, 'a', 0o600);
     const args = [...MANY_ON_ONE_MACHINE, ...program.args];
     const { stepper } = this.#options;
-    const stepped = { [STEPPED_CLOCK_VARIABLE]: stepper?.nowMs.toString() };
+    const stepped = {
+      [STEPPED_CLOCK_VARIABLE]: stepper?.nowMs.toString(),
+      [LAST_REVERT_VARIABLE]: JSON.stringify(stepper?.lastRevert),
+    };
     // As deploy/start.sh has it.
     const env = { MALLOC_ARENA_MAX: '2', ...process.env, ...this.#options.env, ...stepped };
     const channel = stepper === undefined ? 'ignore' : 'ipc';

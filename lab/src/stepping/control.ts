@@ -20,6 +20,7 @@ export interface SteppedChain<Memory> {
 export interface Saved<Memory> {
   readonly memory: Memory;
   readonly timeMs: number;
+  readonly height: number;
   readonly startMs: number | undefined;
 }
 
@@ -87,11 +88,13 @@ export class ChainControl<Memory> {
     return this.enqueue(async () => {
       // Work that is under way, such as an order on its way to a block, belongs to the snapshot.
       await this.#chain.stepper.makeBlock();
-      const saved = { memory: this.#chain.memory, timeMs: this.nowMs, startMs: this.#startMs };
+      const height = Number((await this.#chain.client.call('node_status', {})).height.final);
+      const { memory } = this.#chain;
+      const saved = { memory, timeMs: this.nowMs, height, startMs: this.#startMs };
       let id = '';
       await this.#chain.pause(() => {
         id = this.#snapshots.save(saved);
-      }, saved.memory);
+      }, memory);
       return id;
     });
   }
@@ -99,10 +102,10 @@ export class ChainControl<Memory> {
   /** A snapshot can be used any number of times. Throws NOT_FOUND. */
   revert(id: string): Promise<void> {
     return this.enqueue(async () => {
-      const { memory, timeMs, startMs } = this.#snapshots.getMemory(id);
+      const { memory, timeMs, height, startMs } = this.#snapshots.getMemory(id);
       await this.#chain.pause(() => {
         this.#snapshots.restore(id);
-        this.#chain.stepper.setTime(timeMs);
+        this.#chain.stepper.revert({ timeMs, height });
       }, memory);
       this.#startMs = startMs;
     });

@@ -10,7 +10,7 @@ import type {
   Stall,
   SteppedNodes,
 } from '../../../node/src/stepping/steppedNodes.js';
-import type { Clock, ClockWorker } from '../../../rpc/src/client/clock.js';
+import type { Clock, ClockWorker, Revert } from '../../../rpc/src/client/clock.js';
 
 /** A process that has ended answers with undefined. */
 export interface SteppedProcess extends Pick<SteppedNodes, 'moveTo'> {
@@ -57,6 +57,7 @@ export class Stepper {
   #queue: Promise<unknown> = Promise.resolve();
   /** Of the advance that is under way. */
   #stop: AbortSignal | undefined;
+  #lastRevert: Revert | undefined;
 
   constructor(startMs: number) {
     this.#clock = new SteppedClock(startMs);
@@ -121,7 +122,17 @@ export class Stepper {
     return this.#stopping.signal.aborted || this.#stop?.aborted === true;
   }
 
-  /** Tells no node of the new time. A revert calls this while no node or worker runs. */
+  get lastRevert(): Revert | undefined {
+    return this.#lastRevert;
+  }
+
+  /** Sets the clock to a snapshot's time. No node or worker may run meanwhile. */
+  revert({ timeMs, height }: Omit<Revert, 'count'>): void {
+    this.#lastRevert = { count: (this.#lastRevert?.count ?? 0) + 1, timeMs, height };
+    this.setTime(timeMs);
+  }
+
+  /** Tells no node of the new time. */
   setTime(wallMs: number): void {
     this.#clock.moveTo(wallMs);
     for (const listener of this.#listeners) listener(wallMs);

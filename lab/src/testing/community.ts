@@ -6,7 +6,7 @@ import { ChainControl, type Saved, type SteppedChain } from '../stepping/control
 import { Snapshots } from '../stepping/snapshots.js';
 import { Stepper } from '../stepping/stepper.js';
 import type { TestGenesis } from './genesis.js';
-import { type RunningHome, startTestHome } from './home.js';
+import { noteRevert, type RunningHome, startTestHome } from './home.js';
 import type { MeterState } from './meter.js';
 import { TestNode } from './node.js';
 import { attachDso } from './operators.js';
@@ -74,7 +74,9 @@ export class TestCommunity implements SteppedChain<Meters> {
   async pause(work: () => void, meters: Meters): Promise<void> {
     const reopenNode = async (): Promise<void> => {
       await this.node.stop();
+      const { lastRevert } = this.stepper;
       work();
+      if (this.stepper.lastRevert !== lastRevert) for (const home of this.homes) noteRevert(home);
       for (const [i, state] of meters.entries()) this.homes[i]?.meter.restore(state);
       await this.node.start();
     };

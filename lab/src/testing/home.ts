@@ -4,8 +4,10 @@ import { present } from '../../../core/src/assert.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import { makeFolder, writeJsonDurably } from '../../../home/src/folder/durable.js';
 import { writeKeys } from '../../../home/src/folder/keys.js';
+import { Notebook } from '../../../home/src/folder/notebook.js';
 import { homePaths } from '../../../home/src/folder/paths.js';
 import { writeSettings } from '../../../home/src/folder/settings.js';
+import { markRestored } from '../../../home/src/programs/eventLog.js';
 import { ProgramTokens } from '../../../home/src/programs/tokens.js';
 import { type Program, startHome } from '../../../home/src/run/program.js';
 import type { Clock } from '../../../rpc/src/client/clock.js';
@@ -54,6 +56,11 @@ function writeFolder(keys: HomeKeys, { dir, chain, node }: HomeSetting): string 
   makeFolder(paths.state);
   const dailyLimit = DAILY_LIMIT * 10n ** BigInt(priceDecimals + MONEY_MORE);
   return new ProgramTokens(paths.programs).add({ name: 'test', dailyLimit }).token;
+}
+
+/** The home must be paused, and its folder restored. */
+export function noteRevert({ dir }: RunningHome): void {
+  markRestored(new Notebook(homePaths(dir).programRecords));
 }
 
 export async function startTestHome(keys: HomeKeys, setting: HomeSetting): Promise<RunningHome> {

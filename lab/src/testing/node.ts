@@ -50,7 +50,7 @@ export class TestNode {
 
   async start(): Promise<void> {
     const { chain, stepper, log, onFatal } = this.#options;
-    const clock = new SteppedClock(stepper.nowMs);
+    const clock = new SteppedClock(stepper.nowMs, stepper.lastRevert);
     const ignore = (): void => undefined;
     const warn = (data: object, text: string): void => log(`node: ${text} ${JSON.stringify(data)}`);
     const port = this.url === '' ? 0 : Number(new URL(this.url).port);

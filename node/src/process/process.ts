@@ -31,8 +31,8 @@ import { startRestartable } from './restart.js';
 import type { Service } from './service.js';
 import type { ServiceOptions } from './serviceOptions.js';
 import { readKeyFile } from '../../../platform/src/keyfile.js';
-import { readSteppedMs, serveParent } from '../stepping/parentChannel.js';
-import { SteppedClock } from '../stepping/steppedClock.js';
+import { createSteppedClock, serveParent } from '../stepping/parentChannel.js';
+import type { SteppedClock } from '../stepping/steppedClock.js';
 import { createSteppedNodes } from '../stepping/steppedNodes.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
 import { listOwnTokens, type OwnTokens } from '../query/ownTokens.js';
@@ -103,8 +103,7 @@ export async function runProcess(runs: readonly ProcessOptions[]): Promise<numbe
     await Promise.all(running.map((one) => one.close()));
   };
   const matesOf = joinMates(opened);
-  const steppedMs = readSteppedMs();
-  const steppedClock = steppedMs === undefined ? undefined : new SteppedClock(steppedMs);
+  const steppedClock = createSteppedClock();
   for (const one of opened) {
     if (ending.status !== undefined) break;
     running.push(await orElse(start(one, { mates: matesOf(one), ending, steppedClock }), close));

@@ -76,6 +76,7 @@ export function viewOf(parts: NodeParts, options: ViewOptions): NodeView {
     confirmedHeight: () => committer.confirmedHeight,
     chainNowMs: () => clock.chainNowMs(),
     isStepped: clock.stepped !== undefined,
+    lastRevert: clock.lastRevert,
     compareClock: (chainMs, uptimeMs) => parts.clockGuard.compare('a home', chainMs, uptimeMs),
     syncing: () => sync.running,
     snapshotSync: () => findSnapshotSync(parts),

@@ -1,5 +1,5 @@
 // A clock that stands still until its owner moves it. Its timers fire only when the owner asks.
-import type { Cancel, Clock } from '../../../rpc/src/client/clock.js';
+import type { Cancel, Clock, Revert } from '../../../rpc/src/client/clock.js';
 
 interface Timer {
   dueMs: number;
@@ -9,10 +9,12 @@ interface Timer {
 export class SteppedClock implements Clock {
   /** A node has only a few timers at a time, so they are searched instead of sorted. */
   readonly #timers = new Set<Timer>();
+  readonly lastRevert: Revert | undefined;
   #nowMs: number;
 
-  constructor(startMs: number) {
+  constructor(startMs: number, lastRevert?: Revert) {
     this.#nowMs = startMs;
+    this.lastRevert = lastRevert;
   }
 
   readonly wallMs = (): number => this.#nowMs;

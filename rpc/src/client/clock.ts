@@ -12,6 +12,15 @@ export interface ClockWorker {
   takeTurn(hasNewBlocks: boolean): Promise<number>;
 }
 
+/** The return of a development chain to a snapshot. */
+export interface Revert {
+  /** 1 for the first revert since the chain was started. */
+  readonly count: number;
+  /** The time and the newest block of the snapshot. */
+  readonly timeMs: number;
+  readonly height: number;
+}
+
 export interface Clock {
   /** UTC, ms since 1970; may be set back. */
   wallMs(): number;
@@ -20,6 +29,8 @@ export interface Clock {
   after(ms: number, action: () => void): Cancel;
   /** Only a stepped clock has this. It calls the worker, which then needs no timer of its own. */
   readonly attach?: (worker: ClockWorker) => Cancel;
+  /** Only the stepped clock of a node has this. A revert restarts the node. */
+  readonly lastRevert?: Revert | undefined;
 }
 
 /** Smaller differences between the wall clock and monotonic time are jitter. */

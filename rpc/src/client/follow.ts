@@ -55,7 +55,7 @@ export interface FollowOptions {
 
 interface Message {
   readonly id?: unknown;
-  readonly result?: { readonly cursor?: string };
+  readonly result?: { readonly cursor?: string; readonly reverts?: string };
   readonly error?: { readonly code: number; readonly message: string };
   readonly method?: string;
   readonly params?: FollowedEvent;
@@ -76,6 +76,8 @@ export function followEvents(options: FollowOptions): () => void {
 class Follower {
   readonly #options: FollowOptions;
   #cursor: string | undefined;
+  /** Only a stepped chain gives this. With it, the node moves a cursor back after a revert. */
+  #reverts: string | undefined;
   #attempt = 0;
   /** The cursor is one that a node gave: a node that does not have it yet will. */
   #isTold = false;
@@ -99,7 +101,7 @@ class Follower {
     now.onopen = () => {
       isOpen = true;
       const cursor = this.#options.skipsGaps ? undefined : this.#cursor;
-      const params = { topics, ...(cursor !== undefined && { cursor }) };
+      const params = { topics, cursor, reverts: this.#reverts };
       now.send(requestOf(SUBSCRIBE, 'events_subscribe', params));
     };
     now.onmessage = ({ data }: { readonly data: unknown }) => {
@@ -151,7 +153,8 @@ class Follower {
       this.stop();
       this.#options.onRefused?.(error);
     } else if (message.id === SUBSCRIBE) {
-      this.#cursor ??= message.result?.cursor;
+      this.#cursor = message.result?.cursor ?? this.#cursor;
+      this.#reverts = message.result?.reverts;
       this.#isTold = true;
       if (this.#attempt > 1) this.#options.onResume?.();
     } else if (message.method === 'event' && message.params !== undefined) {

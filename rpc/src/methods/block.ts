@@ -22,7 +22,7 @@ import {
 import type { NodeView } from './view.js';
 
 /** By their names in light-clients 1. */
-const headerFields = {
+export const headerFields = {
   version: count('rules version of the block'),
   chainId: hash('chain id'),
   height: integer('block height'),

@@ -97,6 +97,14 @@ export const chainMethods = {
           'chain time now; present only if the clock is stepped, and so does not follow real time',
         ).optional(),
       }),
+      lastRevert: z
+        .object({
+          count: count('number of reverts since the chain was started'),
+          time: integer('the time that was restored, chain ms'),
+          height: integer('the newest block that was restored'),
+        })
+        .describe('present once a stepped chain has been reverted to a snapshot')
+        .optional(),
       consensus: named<number | boolean>('named as in parameters.md'),
       markets: list(marketConfig),
       paramsRoot: hash('of the parameters, as in headers'),
@@ -110,7 +118,7 @@ export const chainMethods = {
         .optional(),
     }),
     run(view) {
-      const { genesis, chain } = view;
+      const { genesis, chain, lastRevert: revert } = view;
       const layoutSwitch = measureSwitch(view.world());
       const { currency, priceDecimals, wallStartMs, chainStartMs, rate } = genesis;
       const stepped = view.isStepped === true && { steppedMs: view.chainNowMs() };
@@ -121,6 +129,13 @@ export const chainMethods = {
         demo: genesis.demo,
         money: { currency, priceDecimals, gridCreditLimit: chain.gridCreditLimit },
         clock: { wallStartMs, chainStartMs, rate, ...stepped },
+        ...(revert && {
+          lastRevert: {
+            count: revert.count,
+            time: BigInt(revert.timeMs),
+            height: BigInt(revert.height),
+          },
+        }),
         consensus: chain.consensus,
         markets: marketsNow(view),
         paramsRoot: chain.paramsRoot,

@@ -10,7 +10,8 @@ import { sha256 } from '../../../core/src/hash.js';
 import { txIdOf } from '../../../core/src/tx.js';
 import { type ChainEvent, type EventsOfBlock, TOPICS, type Topic } from '../protocol/events.js';
 import type { CallContext, EventCursor, Filter, Subscriber } from '../server/method.js';
-import { account, flag, text } from './forms.js';
+import { findTraded } from './eventPrices.js';
+import { account, count, flag, text } from './forms.js';
 import { method } from './method.js';
 import { blockBytesOf, headerOf, keptFor } from './read.js';
 import {
@@ -49,6 +50,17 @@ function parseCursor(given: string): EventCursor {
   return { height: BigInt(height), index: Number(index) };
 }
 
+/** It stands for a place after all events of a block. */
+const END = 999_999_999;
+
+/** A cursor from before a revert may lie beyond the restored block. */
+function moveBack({ lastRevert }: NodeView, from: EventCursor, reverts?: number): EventCursor {
+  if (lastRevert === undefined || reverts === undefined || reverts === lastRevert.count)
+    return from;
+  const height = BigInt(lastRevert.height);
+  return from.height > height ? { height, index: END } : from;
+}
+
 function subscriberOf({ subscriber }: CallContext): Subscriber {
   if (subscriber !== undefined) return subscriber;
   throw new ProtocolError('NOT_SUPPORTED', 'events are only available over the WebSocket at /ws');
@@ -60,20 +72,28 @@ export const eventMethods = {
     household: true,
     summary:
       'Starts notifications `event` {subscription, cursor, topic, data} of final blocks, from ' +
-      'the next block or, with a cursor, from the event after it, without gaps or duplicates.',
+      'the next block or, with a cursor, from the event after it, without gaps or duplicates. ' +
+      'It needs the WebSocket.',
     params: z.strictObject({
       topics: z.array(topic).min(1).max(16).describe('topics to subscribe to'),
       cursor: eventCursor.optional(),
+      reverts: count(
+        'as returned to the previous subscription; after a further revert, events then continue ' +
+          'from the restored block',
+      ).optional(),
     }),
     result: z.object({
       subscription: text('subscription id on this connection'),
       cursor: text('cursor from which the events continue'),
+      reverts: count('on a stepped chain: number of reverts to a snapshot so far').optional(),
     }),
-    run: (_, { topics, cursor }, caller) =>
-      subscriberOf(caller).subscribe(
-        topics.map(filterOf),
-        cursor === undefined ? undefined : parseCursor(cursor),
-      ),
+    run(view, { topics, cursor, reverts }, caller) {
+      const from = cursor === undefined ? undefined : moveBack(view, parseCursor(cursor), reverts);
+      return {
+        ...subscriberOf(caller).subscribe(topics.map(filterOf), from),
+        ...(view.isStepped === true && { reverts: view.lastRevert?.count ?? 0 }),
+      };
+    },
     forHomes: 'same',
     hidden:
       "Other households' events are omitted as in `chain_block`; with anonymous trade, all are.",
@@ -154,20 +174,21 @@ function eventsOfTxs(view: NodeView, block: Block): readonly ChainEvent[] {
     ...block.systemTxs.map(showSystemTx),
     ...block.txs.map((tx) => showTx(view.chain.chainId, tx)),
   ];
-  return txs.flatMap((tx) => [...eventsOfTx(tx, byId.get(toHex(tx.id)), { height })]);
+  return txs.flatMap((tx) => [...eventsOfTx(tx, byId.get(toHex(tx.id)), { view, height })]);
 }
 
 function* eventsOfTx(
   { id, kind, sender, body }: TransactionView,
   receipt: ReceiptView | undefined,
-  { height }: { readonly height: bigint },
+  { view, height }: { readonly view: NodeView; readonly height: bigint },
 ): Iterable<ChainEvent> {
   const { market, period } = body;
   if (typeof market === 'string' && market !== '') {
     const step = kind === 'system' ? { step: body.step } : {};
     const mark = body.parked === true && { parked: true };
     const data = { type: kind, ...step, ...mark, market, period: period ?? null, id, height };
-    yield { topic: 'market', about: market, data };
+    const traded = findTraded(view, body, receipt?.lines ?? []);
+    yield { topic: 'market', about: market, data: traded ? { ...data, ...traded } : data };
   }
   const code = receipt?.code ?? 'OK';
   if (sender !== null)

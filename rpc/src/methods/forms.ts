@@ -8,20 +8,28 @@ import { type AccountId, accountIn, printAccount } from '../../../core/src/ids.j
 
 const MAX_U64 = (1n << 64n) - 1n;
 
+/** The refusal of a number that is malformed, missing or no string. */
+export const EXPECTED_INTEGER =
+  'expected a whole number as a string, such as "2500". Energy is in Wh, prices and money are in ' +
+  'base units (see priceDecimals), and times are in ms';
+
+const EXPECTED_COUNT = 'expected a whole number below 10^9 as a string, such as "96"';
+
+const digits = (pattern: RegExp, error = EXPECTED_INTEGER) => z.string(error).regex(pattern, error);
+
 /** A whole number as a decimal string. */
 export const integer = (about: string) =>
   z
-    .codec(
-      z.string().regex(/^(0|[1-9][0-9]{0,19})$/),
-      z.bigint().max(MAX_U64, 'must not exceed 2^64 - 1'),
-      { decode: BigInt, encode: String },
-    )
+    .codec(digits(/^(0|[1-9][0-9]{0,19})$/), z.bigint().max(MAX_U64, 'must not exceed 2^64 - 1'), {
+      decode: BigInt,
+      encode: String,
+    })
     .describe(about);
 
 /** Likewise, and it may be negative. */
 export const signed = (about: string) =>
   z
-    .codec(z.string().regex(/^(0|-?[1-9][0-9]{0,39})$/), z.bigint(), {
+    .codec(digits(/^(0|-?[1-9][0-9]{0,39})$/), z.bigint(), {
       decode: BigInt,
       encode: String,
     })
@@ -30,7 +38,10 @@ export const signed = (about: string) =>
 /** A small whole number (below 10^9) as a decimal string. */
 export const count = (about: string) =>
   z
-    .codec(z.string().regex(/^(0|[1-9][0-9]{0,8})$/), z.int(), { decode: Number, encode: String })
+    .codec(digits(/^(0|[1-9][0-9]{0,8})$/, EXPECTED_COUNT), z.int(), {
+      decode: Number,
+      encode: String,
+    })
     .describe(about);
 
 /** Bytes as lower-case hex without prefix. */

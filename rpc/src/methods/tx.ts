@@ -1,12 +1,17 @@
 // tx_submit and tx_get: sends a transaction, and tells what has become of it.
 import { z } from 'zod';
+import type { ErrorCode } from '../../../core/src/errors.js';
 import { asHash } from '../../../core/src/hash.js';
 import { MAX_TX_BYTES } from '../../../core/src/limits.js';
+import { decodeTx } from '../../../core/src/tx.js';
+import { marketOf } from '../../../state/src/chain.js';
 import { bytesIn, hexOf } from '../protocol/encode.js';
 import { type At, bytes, count, hash, integer, stated, text } from './forms.js';
 import { method } from './method.js';
+import { describeBounds } from './orderBounds.js';
 import { atTip, keptFor } from './read.js';
 import { receipt, receiptFor, showReceipt } from './show.js';
+import type { NodeView } from './view.js';
 
 const submitted = stated({
   id: hash('null: the bytes are not a transaction').nullable(),
@@ -16,6 +21,7 @@ const submitted = stated({
       'accepted: valid now, stored, forwarded; unknown: check with tx_get, or send it again',
     ),
   code: text('why the transaction was rejected').optional(),
+  reason: text('for PRICE_BOUNDS and DUST: the bounds of the market, in English').optional(),
 });
 
 /** The schema of tx_submit by hand: a tenth of the time, and it is called for every order. */
@@ -30,6 +36,18 @@ function printSubmitted({ id, status, code, at }: z.output<typeof submitted>): s
   if (id === null || code !== undefined) return undefined;
   const state = `{"height":"${at.height}","status":"${at.status}"}`;
   return `{"id":"${hexOf(id)}","status":"${status}","at":${state}}`;
+}
+
+function explainRejection(view: NodeView, code: ErrorCode, sent: Uint8Array) {
+  if (code !== 'PRICE_BOUNDS' && code !== 'DUST') return { code };
+  const body: Readonly<Record<string, unknown>> = decodeTx(view.chain.chainId, sent)?.body ?? {};
+  const { period, price, energyWh } = body;
+  if (typeof period !== 'bigint' || typeof price !== 'bigint' || typeof energyWh !== 'bigint')
+    return { code };
+  const market = marketOf(view.chain, String(body.market), period);
+  const { priceDecimals } = view.genesis;
+  const reason = market && describeBounds(code, { market, priceDecimals, price, energyWh });
+  return reason === undefined ? { code } : { code, reason };
 }
 
 /** Kept, because it is asked for with every order. */
@@ -57,7 +75,7 @@ export const txMethods = {
       const at = newestAt(view);
       const result = await view.submitTx(sent);
       const { id, status } = result;
-      const code = result.status === 'rejected' ? { code: result.code } : {};
+      const code = result.status === 'rejected' ? explainRejection(view, result.code, sent) : {};
       return { id: id ?? null, status, ...code, at: at() };
     },
     forHomes: 'same',

@@ -18,6 +18,7 @@ import type { PastState } from '../../../state/src/sheets/prove.js';
 import type { Table } from '../../../state/src/table.js';
 import type { World } from '../../../state/src/world.js';
 import type { LiveBatch } from '../../../core/src/liveReadings.js';
+import type { Revert } from '../client/clock.js';
 import type { Pace } from '../server/budget.js';
 import type { HomeInvitations } from './invitationForm.js';
 import type { Cause, Diagnosis } from './diagnosisForm.js';
@@ -178,6 +179,7 @@ export interface NodeView {
   chainNowMs(): bigint;
   /** The clock of this development chain does not follow real time. */
   readonly isStepped?: boolean;
+  readonly lastRevert?: Revert | undefined;
   /** A home's chain clock, which may confirm this node's date (consensus 5.4a). */
   compareClock?(chainMs: bigint, uptimeMs?: bigint): void;
   syncing(): boolean;

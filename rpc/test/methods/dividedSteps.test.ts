@@ -5,10 +5,12 @@ import { printAccount } from '../../../core/src/ids.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 import { BATCH_TABLES } from '../../../state/src/boundary/tables.js';
 import type { AnyTable } from '../../../state/src/table.js';
+import { PART_ACCOUNTS } from '../../../state/src/boundary/step.js';
 import { PERIOD, person, testGenesis } from '../../../state/test/harness.js';
 import { type Bid, readingOf, revealOf, sealOf } from '../../../state/test/trade.js';
 import { Sight } from '../../src/methods/sight.js';
 import { asksOf } from './asks.js';
+import { listTraded } from './marketEvents.js';
 
 const HOMES = ['roof', 'barn', 'flat'];
 
@@ -84,6 +86,10 @@ test('consensus 5a.7b: a period that is partly cleared shows no trades', () => {
     quotes: 3,
     contracts: 2,
   });
+  assert.deepEqual(listTraded(view), [
+    ['150', '1000'],
+    ['170', '500'],
+  ]);
 });
 
 test('consensus 5a.7c: a period that is partly judged shows no shared energy', () => {
@@ -103,4 +109,20 @@ test('consensus 5a.7c: a period that is partly judged shows no shared energy', (
     7,
   );
   assert.equal(readShared(), 800n);
+  assert.deepEqual(listTraded(view), [['190', '800']]);
+});
+
+test("a metered period that is settled in parts has one event's total, and no part's", () => {
+  const homes = Array.from({ length: PART_ACCOUNTS + 1 }, (_, i) => `home${i}`);
+  const markets = [
+    { id: 'spot', mechanism: 'metered', params: { feedIn: '0.08', retail: '0.30' } },
+  ];
+  const view = new FakeView(testGenesis(homes, { markets }));
+  const createReading = (home: string, i: number) =>
+    readingOf(view.test, home, { end: PERIOD, imp: i % 2 ? 20n : 0n, exp: i % 2 ? 0n : 10n });
+  view.block(PERIOD);
+  view.block(PERIOD + 1000n, homes.map(createReading));
+  view.block(PERIOD + 300_000n);
+  for (let ms = PERIOD + 700_000n; view.block(ms).leftOver;) ms++;
+  assert.deepEqual(listTraded(view), [['190', '2570']]);
 });

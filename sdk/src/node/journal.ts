@@ -4,6 +4,8 @@ import { hasHistory } from '../../../client/src/sending/outcome.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { ProtocolError } from '../errors.js';
 import { refuse } from '../requests.js';
+import { type FindRevert, followReverts } from '../reverts.js';
+import type { Call } from '../transport.js';
 import type { BalanceEvent, WatchOptions } from '../types.js';
 import { endOnAbort, retry, sleep, startEarly } from '../waiting.js';
 import type { Session } from './session.js';
@@ -48,13 +50,24 @@ async function listAfter(session: Session, after: string, options: WatchOptions)
   return events.filter((event) => isAfter(event.cursor, after)).reverse();
 }
 
-async function* follow(session: Session, first: Promise<string>, options: WatchOptions) {
-  for (let cursor = await first; ; await sleep(POLL_MS, options.signal)) {
+async function* follow(
+  session: Session,
+  start: Promise<[FindRevert, string]>,
+  options: WatchOptions,
+) {
+  const [findRevert, first] = await start;
+  for (let cursor = first; ; await sleep(POLL_MS, options.signal)) {
     const tip = await retry(() => fetchTip(session, options), options);
-    if (!isAfter(tip, cursor)) continue;
-    const events = await retry(() => listAfter(session, cursor, options), options);
-    yield* events.filter((event) => !isAfter(event.cursor, tip));
-    cursor = tip;
+    const isNew = isAfter(tip, cursor);
+    const events = isNew ? await retry(() => listAfter(session, cursor, options), options) : [];
+    const revert = await findRevert();
+    if (revert !== undefined) {
+      const restored = `${revert.time}:${revert.height}:${END}:0`;
+      if (isAfter(cursor, restored)) cursor = restored;
+    } else if (isNew) {
+      yield* events.filter((event) => !isAfter(event.cursor, tip));
+      cursor = tip;
+    }
   }
 }
 
@@ -72,6 +85,7 @@ export function watchJournal(
   session: Session,
   options: WatchOptions,
 ): AsyncIterableIterator<BalanceEvent> {
-  const first = startEarly(findFirst(session, options));
-  return endOnAbort(follow(session, first, options), options.signal);
+  const source = { call: session.call as Call, isStepped: session.clock.isStepped };
+  const start = Promise.all([followReverts(source, options), findFirst(session, options)]);
+  return endOnAbort(follow(session, startEarly(start), options), options.signal);
 }

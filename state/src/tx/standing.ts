@@ -32,10 +32,12 @@ export function checkEnergy(
   return checkQuantity(energyWh, { minOrderWh, pMaxWh: limitOf(connection, market, side) });
 }
 
+export const MAX_RETAIL_MULTIPLE = 1000n;
+
 /** On the tick and within the bounds; without bounds still one that the book can hold. */
 export function checkPriceIn({ params }: MarketConfig, price: Price): ErrorCode | undefined {
   const [feedIn, retail] = [params.feedIn as Price, params.retail as Price];
-  if (price > 1000n * retail) return 'PRICE_BOUNDS';
+  if (price > MAX_RETAIL_MULTIPLE * retail) return 'PRICE_BOUNDS';
   return checkPrice(price, { ...params, feedIn, retail });
 }
 

@@ -28,6 +28,11 @@ const home = await connectHome({
   token: '${token}',
 });`;
 
+const createCommand = (url: string, token: string): string => `curl '${url}' \\
+  -H 'Authorization: Bearer ${token}' \\
+  -H 'Content-Type: application/json' \\
+  -d '{"jsonrpc": "2.0", "id": 1, "method": "my_balance"}'`;
+
 function describeRefusal(refused: Refused): string {
   const say = programWords();
   if (refused.data.param === 'origins') return say.badOrigin;
@@ -48,6 +53,7 @@ function Created({ address, token }: { readonly address: string; readonly token:
       <Snippet words={say} title={say.token} text={token} />
       <Snippet words={say} title={say.address} text={address} />
       <Snippet words={say} title={say.snippet} text={createSnippet(address, token)} />
+      <Snippet words={say} title="curl" text={createCommand(address, token)} />
       {address.startsWith('https:') && <p class="field small quiet">{say.certificate}</p>}
     </>
   );
