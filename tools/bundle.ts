@@ -2,7 +2,7 @@
 // starts in a third of the time, most of which was finding and opening some 900 modules
 // (docs/decisions/0007). What is not bundled: libraries with native code.
 //   node dist/tools/bundle.js
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
 import { copyPdfAssets } from './bundleFonts.js';
@@ -62,9 +62,13 @@ const program = build({
   metafile: true,
   logLevel: 'warning',
 });
-/** Loaded only for a file that is not Unicode (formats/src/files/codePage.ts). */
-const codePages = build({
-  entryPoints: { chardet: 'chardet', 'iconv-lite': 'iconv-lite' },
+/** The libraries are loaded only for a file that is not Unicode (formats/src/files/codePage.ts). */
+const commonJs = build({
+  entryPoints: {
+    chardet: 'chardet',
+    'iconv-lite': 'iconv-lite',
+    testEnvironment: `${DIST}lab/src/testing/environment.js`,
+  },
   outdir: OUT,
   outExtension: { '.js': '.cjs' },
   bundle: true,
@@ -93,13 +97,17 @@ const modules = build({
   logLevel: 'warning',
 });
 const metafiles = await Promise.all([
-  ...[program, codePages, modules].map(async (result) => (await result).metafile),
+  ...[program, commonJs, modules].map(async (result) => (await result).metafile),
   bundleDesk(`${DIST}web/src/main.js`, `${DIST}bundle/web`),
   bundlePage('console'),
   bundlePage('member'),
   bundlePage('start'),
   bundleVerifier(),
 ]);
+// Jest runs CommonJS files, such as LevelDB's, before any ES module, so this check is one too. It
+// gets no line of its own, which would shift the source map.
+const TESTING = `${OUT}/testing.js`;
+writeFileSync(TESTING, `import './testEnvironment.cjs'; ${readFileSync(TESTING, 'utf8')}`);
 // tools/notices.ts finds the licences of these files.
 const files = [...metafiles.flatMap(({ inputs }) => Object.keys(inputs)), ...copyPdfAssets(OUT)];
 writeFileSync(`${DIST}bundleInputs.json`, JSON.stringify(files));

@@ -5,7 +5,7 @@ import { roomOf } from './path.js';
 import type { Source } from './source.js';
 
 const ENTRY = /\/main\.tsx?$|\.d\.ts$|\/(client\/client|sending\/transactions|verify\/proofs)\.ts$/;
-const EXPORTED = ['sdk/src/sdk.ts', 'lab/src/testing/testing.ts'];
+const EXPORTED = ['sdk/src/sdk.ts', 'lab/src/testing/testing.ts', 'lab/src/testing/environment.ts'];
 /** Generated modules, which git ignores, import this file. */
 const OF_GENERATED = 'messages/src/part.ts';
 const TEST = /(^|\/)test\//;

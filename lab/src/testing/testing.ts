@@ -10,6 +10,7 @@ import { TestCommunity } from './community.js';
 import { createTestGenesis } from './genesis.js';
 import type { RunningHome } from './home.js';
 import { setAvailable } from './operators.js';
+import { checkGlobals, checkTimers } from './runner.js';
 import type { MeterFlow, TestChain, TestChainOptions, TestHome } from './types.js';
 
 export type {
@@ -83,9 +84,16 @@ async function connect(community: TestCommunity, home: RunningHome, run: Run): P
 async function openChain<Name extends string>(community: TestCommunity): Promise<TestChain<Name>> {
   const control = await community.start();
   const { ending, node } = community;
+  let checked = Promise.resolve();
+  // Calls that are not awaited keep their order.
+  const checkInTurn = (): Promise<void> => {
+    checked = checked.then(checkTimers, checkTimers);
+    return checked;
+  };
   // A fault of the node or a home fails the call that meets it, and every later one.
   const guard: Run = async (work) => {
     try {
+      await checkInTurn();
       ending.signal.throwIfAborted();
       const result = await work();
       ending.signal.throwIfAborted();
@@ -117,7 +125,8 @@ async function openChain<Name extends string>(community: TestCommunity): Promise
     advanceBy: (ms) => guard(() => control.advanceBy(ms)),
     snapshot: () => guard(() => control.takeSnapshot()),
     revert: (id) => guard(() => control.revert(id)),
-    close() {
+    async close() {
+      if (closing === undefined) await checkInTurn().catch(convertError);
       ending.abort(new ProtocolError('USAGE', 'the test chain is closed'));
       closing ??= community.close();
       return closing;
@@ -125,12 +134,14 @@ async function openChain<Name extends string>(community: TestCommunity): Promise
   };
 }
 
-/** Throws USAGE or GENESIS for options that no chain can have. */
+/** Throws USAGE or GENESIS for options that no chain can have; USAGE for jsdom and fake timers. */
 export async function startChain<const Name extends string>(
   options: TestChainOptions<Name>,
 ): Promise<TestChain<Name>> {
   let community: TestCommunity | undefined;
   try {
+    checkGlobals();
+    await checkTimers();
     community = new TestCommunity(
       createTestGenesis({ ...options }),
       options.onLog ?? (() => undefined),
