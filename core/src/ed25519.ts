@@ -6,7 +6,7 @@ import { ED25519_TORSION_SUBGROUP, ed25519 } from '@noble/curves/ed25519.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { assert } from './assert.js';
 import { concatBytes, equalBytes, fromHex, toHex } from './bytes.js';
-import { PUBLIC_KEY_BYTES, type PublicKey } from './ids.js';
+import { type KeyPair, PUBLIC_KEY_BYTES, type PublicKey } from './ids.js';
 
 const { Point } = ed25519;
 type CurvePoint = InstanceType<typeof Point>;
@@ -113,11 +113,24 @@ export function verifyStrict(
   return equalBytes(sum.toBytes(), r);
 }
 
+/** In pure JavaScript. Its first use computes a table, which takes as long as 100 signatures. */
+export const createPureKeyPair = (seed: Uint8Array): KeyPair => ({
+  publicKey: ed25519.getPublicKey(seed) as Uint8Array as PublicKey,
+  sign: (message) => ed25519.sign(message, seed),
+});
+
+let createNativeKeyPair: ((seed: Uint8Array) => KeyPair) | undefined;
+
+/** Keys and signatures follow from the seed alone (RFC 8032), so every library gives the same. */
+export function installKeyPairs(create: (seed: Uint8Array) => KeyPair): void {
+  createNativeKeyPair = create;
+}
+
 export const publicKeyOf = (seed: Uint8Array): PublicKey => {
   assert(seed.length === SEED_BYTES, 'a seed has 32 bytes');
-  return ed25519.getPublicKey(seed) as Uint8Array as PublicKey;
+  return (createNativeKeyPair ?? createPureKeyPair)(seed).publicKey;
 };
 
 /** 64 bytes over exactly these bytes; callers put the domain tag into them. */
 export const sign = (seed: Uint8Array, message: Uint8Array): Uint8Array =>
-  ed25519.sign(message, seed);
+  createNativeKeyPair?.(seed).sign(message) ?? ed25519.sign(message, seed);

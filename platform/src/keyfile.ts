@@ -6,8 +6,9 @@ import { closeSync, fstatSync, fsyncSync, openSync, writeFileSync } from 'node:f
 import { dirname } from 'node:path';
 import { assert } from '../../core/src/assert.js';
 import { concatBytes, equalBytes, toHex } from '../../core/src/bytes.js';
-import { publicKeyOf } from '../../core/src/ed25519.js';
+import { installKeyPairs, publicKeyOf } from '../../core/src/ed25519.js';
 import { ProtocolError } from '../../core/src/errors.js';
+import { createNodeKeyPair } from './crypto/nodeKeyPair.js';
 import { syncDirectory } from './directory.js';
 import { readTextFile } from './textFile.js';
 import {
@@ -29,6 +30,9 @@ import {
 } from '../../core/src/keyForm.js';
 
 export type { KeyKind, StoredKey };
+
+// Every command and thread with a private key loads this file before it uses the key.
+installKeyPairs(createNodeKeyPair);
 
 /** 0.3 to 1 s per file. */
 export const SCRYPT_N = 2 ** 18;

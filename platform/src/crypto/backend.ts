@@ -1,20 +1,14 @@
 // Native speed for signatures: our module, else libsodium, else node:crypto. Each stands behind
 // core's `precheck`, so that all give the verdict of conventions "Signatures" (the grid in
 // test/compliance holds them to it). Which keys are admitted is decided by core's `checkKey`.
-import {
-  type KeyObject,
-  createPrivateKey,
-  createPublicKey,
-  sign as cryptoSign,
-  verify as cryptoVerify,
-} from 'node:crypto';
-import { assert } from '../../../core/src/assert.js';
+import { type KeyObject, createPublicKey, verify as cryptoVerify } from 'node:crypto';
 import * as pure from '../../../core/src/ed25519.js';
 import { installSha256 } from '../../../core/src/hash.js';
 import type { KeyPair, PublicKey } from '../../../core/src/ids.js';
 import { installCommitments } from '../../../core/src/sharingCommitments.js';
 import { loadNativeCommitments } from './commitments.js';
 import { loadBinary, nativeModule } from './native.js';
+import { createNodeKeyPair } from './nodeKeyPair.js';
 import { nativeSha256 } from './sha256.js';
 import { packItems, type VerifyItem } from './verifyJob.js';
 
@@ -86,7 +80,6 @@ export function sodiumBackend(): CryptoBackend | undefined {
 }
 
 const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
-const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 /** Building a KeyObject costs as much as half a verification. */
 const KEY_CACHE_SIZE = 4096;
 
@@ -108,16 +101,7 @@ export function nodeBackend(): CryptoBackend {
     verify: (publicKey, message, signature) =>
       pure.precheck(publicKey, signature) &&
       cryptoVerify(null, message, keyOf(publicKey), signature),
-    keyPair(seed) {
-      assert(seed.length === pure.SEED_BYTES, 'a seed has 32 bytes');
-      const der = Buffer.concat([PKCS8_PREFIX, seed]);
-      const key = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
-      const spki = createPublicKey(key).export({ format: 'der', type: 'spki' });
-      return {
-        publicKey: new Uint8Array(spki.subarray(SPKI_PREFIX.length)) as PublicKey,
-        sign: (message) => new Uint8Array(cryptoSign(null, message, key)),
-      };
-    },
+    keyPair: createNodeKeyPair,
   };
 }
 
@@ -125,10 +109,7 @@ export function nodeBackend(): CryptoBackend {
 export const nobleBackend = (): CryptoBackend => ({
   name: 'noble',
   verify: pure.verifyStrict,
-  keyPair: (seed) => ({
-    publicKey: pure.publicKeyOf(seed),
-    sign: (message) => pure.sign(seed, message),
-  }),
+  keyPair: pure.createPureKeyPair,
 });
 
 export const fastestBackend = (): CryptoBackend =>
@@ -141,6 +122,7 @@ export function openCrypto(notice: (message: string) => void): CryptoBackend {
     notice(
       'sodium-native failed to load: verifying signatures with node:crypto, at half the speed',
     );
+  pure.installKeyPairs(backend.keyPair);
   installSha256(nativeSha256());
   installCommitments(loadNativeCommitments());
   return backend;
