@@ -1,6 +1,8 @@
 // `busbar grid run` against a real RPC server: its key, its flows file, and an outage of the node.
 import assert from 'node:assert/strict';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import type { ClientRequest } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -71,10 +73,11 @@ test('it signs and publishes, says what is wrong, and goes on after an outage', 
   const server = await createRpcServer({ ...served(view), tokens });
   t.after(() => server.close());
   let isDown = false;
-  const realFetch = fetch;
-  t.mock.method(globalThis, 'fetch', (...args: Parameters<typeof fetch>) =>
-    isDown ? Promise.reject(new TypeError('fetch failed')) : realFetch(...args),
-  );
+  const cutWhileDown = (message: unknown): void => {
+    if (isDown) (message as { request: ClientRequest }).request.destroy();
+  };
+  subscribe('http.client.request.created', cutWhileDown);
+  t.after(() => unsubscribe('http.client.request.created', cutWhileDown));
   const flows = join(dir, 'flows.json');
   const writeFlows = (kW: object): void =>
     writeFileSync(flows, JSON.stringify({ forecast: [{ from: '0', kW }] }));

@@ -12,6 +12,7 @@ import {
 } from '../../../rpc/src/client/typedClient.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { readTokens } from '../../../node/src/query/tokens.js';
+import { chooseFetch } from './localFetch.js';
 import { clientOfHome, isHome } from './ownHome.js';
 import { retryWhenBusy } from './retryWhenBusy.js';
 import { readText } from '../../../formats/src/files/read.js';
@@ -86,7 +87,8 @@ export function openClient(options: NodeOptions): RpcClient {
 }
 
 /** A client that waits while the node is busy. */
-export const connectTo = (address: NodeAddress): RpcClient => retryWhenBusy(createClient(address));
+export const connectTo = (address: NodeAddress): RpcClient =>
+  retryWhenBusy(createClient(address, chooseFetch(address.url)));
 
 /** The node that the options name. Throws USAGE, NOT_FOUND, FILE_FORMAT. */
 export function addressOf(options: NodeOptions): NodeAddress {
