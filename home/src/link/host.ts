@@ -1,7 +1,7 @@
 // The libp2p node of a home: it dials and listens nowhere. No more of libp2p is loaded than that
 // takes, since a home has little memory.
 import { noise } from '@chainsafe/libp2p-noise';
-import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
+import { createHostKey } from '../../../node/src/net/libp2p/hostKey.js';
 import { createTcp } from '../../../node/src/net/libp2p/tcp.js';
 import { createMuxers } from '../../../node/src/net/libp2p/muxer.js';
 import { multiaddr } from '@multiformats/multiaddr';
@@ -32,7 +32,7 @@ const connectionManager = {
 /** `seed`: of the Ed25519 key with which the home shows who it is. */
 export async function createHost(seed: Uint8Array): Promise<Host> {
   const host = await createLibp2p({
-    privateKey: await generateKeyPairFromSeed('Ed25519', seed),
+    privateKey: createHostKey(seed),
     addresses: { listen: [] },
     transports: [createTcp()],
     connectionEncrypters: [noise()],

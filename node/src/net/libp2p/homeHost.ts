@@ -1,6 +1,6 @@
 // The second port of a node, for homes: TCP, Noise and yamux as between nodes, and streams of texts
 // on them. The handshake proves the key; whose it is and what it may ask is said in node/src/homes.
-import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
+import { createHostKey } from './hostKey.js';
 import { noise } from '@chainsafe/libp2p-noise';
 import { tcp } from '@libp2p/tcp';
 import { createMuxers } from './muxer.js';
@@ -137,7 +137,7 @@ export async function openHomeHost(options: HomeHostOptions): Promise<HomeHost> 
   const limits = new WeakMap<object, Allowance>();
   const host = await createLibp2p({
     start: false,
-    privateKey: await generateKeyPairFromSeed('Ed25519', options.seed),
+    privateKey: createHostKey(options.seed),
     addresses: { listen: listListenAddresses(options.listen, options.ipv6) },
     transports: [tcp({ maxConnections: HOME_MAX_CONNECTIONS + PENDING })],
     connectionEncrypters: [noise()],

@@ -1,7 +1,7 @@
 // The libp2p node itself: identity, gate, transports and explicit limits. Types of libp2p stay
 // inside this folder.
 import type { circuitRelayServer, circuitRelayTransport } from '@libp2p/circuit-relay-v2';
-import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
+import { createHostKey } from './hostKey.js';
 import { createMuxers } from './muxer.js';
 import { createLibp2p } from 'libp2p';
 import { MAX_PEERS } from '../../../../core/src/limits.js';
@@ -84,7 +84,7 @@ export async function createHost(options: HostOptions) {
   };
   return createLibp2p({
     start: false,
-    privateKey: await generateKeyPairFromSeed('Ed25519', seed),
+    privateKey: createHostKey(seed),
     addresses: { listen: listListenAddresses(listen, options.ipv6) },
     transports: [
       createTcp({ maxConnections: MAX_CONNECTIONS }),
