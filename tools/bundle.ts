@@ -3,9 +3,11 @@
 // (docs/decisions/0007). What is not bundled: libraries with native code.
 //   node dist/tools/bundle.js
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
 import { copyPdfAssets } from './bundleFonts.js';
+import { createImportPruner, formatStarter, REQUIRE } from './bundleImports.js';
 import { bundlePage } from './bundlePages.js';
 import { bundleVerifier } from './bundleVerifier.js';
 import { bundleDesk } from './bundleWeb.js';
@@ -13,9 +15,16 @@ import { NATIVE_LIBRARIES } from './release/targets.js';
 
 const DIST = fileURLToPath(new URL('../', import.meta.url));
 const OUT = `${DIST}bundle/cli`;
-/** Libraries in the older module format ask for `require`, which ES modules do not have. */
-const REQUIRE = `import { createRequire as requireOf } from 'node:module';
-const require = requireOf(import.meta.url);`;
+/** The modules with which a process or a thread begins. */
+const THREADS = [
+  'cli/src/main',
+  'node/src/crypto/verifyWorker',
+  'community/src/backups/backupWorker',
+  'community/src/invoicePdf/pdfReadWorker',
+  'community/src/console/server/serverWorker',
+  'community/src/console/server/jobWorker',
+  'community/src/recovery/copyWorker',
+];
 
 /** Zod exports its messages in some sixty languages, which every process would compile unused. */
 const withoutZodLocales: Plugin = {
@@ -24,6 +33,20 @@ const withoutZodLocales: Plugin = {
     bundler.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({
       contents: "export { default as en } from './en.js';",
     })),
+};
+
+/** An `import` of node:http reads all its exports, and one of them loads the whole of `fetch`. */
+const withLazyHttp: Plugin = {
+  name: 'with-lazy-http',
+  setup(bundler) {
+    const namespace = 'lazy';
+    bundler.onResolve({ filter: /^(node:)?http$/ }, ({ kind }) =>
+      kind === 'import-statement' ? { path: 'node:http', namespace } : null,
+    );
+    bundler.onLoad({ filter: /^/, namespace }, () => ({
+      contents: "module.exports = require('node:http');",
+    }));
+  },
 };
 
 /** A test and `busbar/testing` must share the SDK, which recognises errors by their class. */
@@ -36,19 +59,12 @@ const withPublicSdk: Plugin = {
 };
 
 rmSync(`${DIST}bundle`, { recursive: true, force: true });
-mkdirSync(`${DIST}bundle`);
+mkdirSync(OUT, { recursive: true });
 const program = build({
   entryPoints: [
-    `${DIST}cli/src/main.js`,
-    `${DIST}lab/src/testing/testing.js`,
-    `${DIST}node/src/crypto/verifyWorker.js`,
-    `${DIST}community/src/backups/backupWorker.js`,
-    `${DIST}community/src/invoicePdf/pdfReadWorker.js`,
-    `${DIST}community/src/console/server/serverWorker.js`,
-    `${DIST}community/src/console/server/jobWorker.js`,
-    `${DIST}community/src/recovery/copyWorker.js`,
+    ...THREADS.map((path) => ({ in: `${DIST}${path}.js`, out: `${basename(path)}-code` })),
+    { in: `${DIST}lab/src/testing/testing.js`, out: 'testing' },
   ],
-  entryNames: '[name]',
   outdir: OUT,
   bundle: true,
   splitting: true,
@@ -56,11 +72,19 @@ const program = build({
   platform: 'node',
   target: 'node26',
   external: NATIVE_LIBRARIES,
-  plugins: [withoutZodLocales, withPublicSdk],
+  plugins: [withoutZodLocales, withLazyHttp, withPublicSdk],
   banner: { js: REQUIRE },
   sourcemap: true,
   metafile: true,
+  write: false,
   logLevel: 'warning',
+}).then((result) => {
+  const prune = createImportPruner(result.metafile);
+  for (const file of result.outputFiles)
+    writeFileSync(file.path, file.path.endsWith('.js') ? prune(file.text) : file.contents);
+  for (const name of THREADS.map((path) => basename(path)))
+    writeFileSync(`${OUT}/${name}.js`, formatStarter(`${name}-code.js`));
+  return result;
 });
 /** The libraries are loaded only for a file that is not Unicode (formats/src/files/codePage.ts). */
 const commonJs = build({
