@@ -42,6 +42,8 @@ const STDERR_MS = 1000;
  */
 const WITHOUT_DEADLOCK = '--no-concurrent-recompilation';
 
+const PRELOAD = `--import=${new URL('../test/support/preload.js', import.meta.url)}`;
+
 /** The process groups under way. */
 const groups = new Set<number>();
 
@@ -77,6 +79,7 @@ export function prepareForProcesses(): void {
   if (process.env.NODE_EXTRA_CA_CERTS !== undefined)
     process.env.BUSBAR_REGISTRY_CA_CERTS = process.env.NODE_EXTRA_CA_CERTS;
   delete process.env.NODE_EXTRA_CA_CERTS;
+  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} ${PRELOAD}`;
   // The fixtures of this run (test/support/fixture.ts).
   const fixtures = mkdtempSync(join(tmpdir(), 'busbar-fixtures-'));
   process.env.TEST_FIXTURES = fixtures;

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
-import { rememberPasswordHashes } from './passwordHashes.js';
+import './preload.js';
 
 export interface ClockSetting {
   /** How far the clock is ahead of the real one. */
@@ -47,7 +47,6 @@ function shiftUptime(file: string): void {
 
 if (process.env.TEST_CLOCK !== undefined) {
   shiftUptime(process.env.TEST_CLOCK);
-  if (process.env.TEST_FIXTURES !== undefined) rememberPasswordHashes(process.env.TEST_FIXTURES);
   const readSetting = watchSetting(process.env.TEST_CLOCK);
   Date.now = (): number => computeNowMs(readSetting(), readRealMs());
 }

@@ -1,5 +1,5 @@
-// A jump of the clock ends an operator's session, and each new sign-in would cost half a second of
-// scrypt. Processes on a false clock therefore compute each hash once in a test run, at full cost.
+// Each sign-in, and each command that opens a key file, would cost half a second of scrypt. The
+// processes of a test run therefore compute each hash once, at full cost.
 import crypto, { type ScryptOptions } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
