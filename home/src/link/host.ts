@@ -1,14 +1,13 @@
 // The libp2p node of a home: it dials and listens nowhere. No more of libp2p is loaded than that
 // takes, since a home has little memory.
 import { noise } from '@chainsafe/libp2p-noise';
-import { createHostKey } from '../../../node/src/net/libp2p/hostKey.js';
 import { createTcp } from '../../../node/src/net/libp2p/tcp.js';
 import { createMuxers } from '../../../node/src/net/libp2p/muxer.js';
 import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_MAX_ANSWER_BYTES, HOME_MAX_STREAMS } from '../../../core/src/limits.js';
-import { peerIdOf } from '../../../node/src/net/libp2p/keys.js';
+import { createHostKey, peerIdOf } from '../../../node/src/net/libp2p/keys.js';
 import { HOME_PROTOCOL, TextStream } from '../../../rpc/src/server/textStream.js';
 import type { HomeNode } from '../../../client/src/nodes.js';
 

@@ -1,6 +1,5 @@
 // The second port of a node, for homes: TCP, Noise and yamux as between nodes, and streams of texts
 // on them. The handshake proves the key; whose it is and what it may ask is said in node/src/homes.
-import { createHostKey } from './hostKey.js';
 import { noise } from '@chainsafe/libp2p-noise';
 import { tcp } from '@libp2p/tcp';
 import { createMuxers } from './muxer.js';
@@ -20,7 +19,7 @@ import type { PeerKey } from '../transport.js';
 import { Allowance, type FrameMuxer, limitFrames, type Rates } from './frameLimit.js';
 import { Heard, type RawConnection } from './heard.js';
 import type { Connection, Stream } from './host.js';
-import { P2P_CODE, type PeerId, peerKeyOf } from './keys.js';
+import { createHostKey, P2P_CODE, type PeerId, peerKeyOf } from './keys.js';
 import { hangUp } from './link.js';
 
 /** A connection whose far end has proven its key. */

@@ -1,7 +1,7 @@
 // The libp2p node itself: identity, gate, transports and explicit limits. Types of libp2p stay
 // inside this folder.
 import type { circuitRelayServer, circuitRelayTransport } from '@libp2p/circuit-relay-v2';
-import { createHostKey } from './hostKey.js';
+import { createHostKey } from './keys.js';
 import { createMuxers } from './muxer.js';
 import { createLibp2p } from 'libp2p';
 import { MAX_PEERS } from '../../../../core/src/limits.js';

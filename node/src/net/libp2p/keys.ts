@@ -1,8 +1,9 @@
 // Public keys of the chain and peer ids of libp2p are the same thing in two spellings.
-import { publicKeyFromRaw } from '@libp2p/crypto/keys';
+import { privateKeyFromRaw, publicKeyFromRaw } from '@libp2p/crypto/keys';
 import { peerIdFromPublicKey } from '@libp2p/peer-id';
 import { assert } from '../../../../core/src/assert.js';
-import { fromHex, toHex } from '../../../../core/src/bytes.js';
+import { concatBytes, fromHex, toHex } from '../../../../core/src/bytes.js';
+import { publicKeyOf } from '../../../../core/src/ed25519.js';
 import { PUBLIC_KEY_BYTES } from '../../../../core/src/ids.js';
 import type { PeerKey } from '../transport.js';
 
@@ -26,3 +27,7 @@ export function peerKeyOf(peerId: {
   if (peerId.type !== 'Ed25519' || peerId.publicKey === undefined) return undefined;
   return toHex(peerId.publicKey.raw);
 }
+
+/** The library would derive the public key in JavaScript, which is slow. */
+export const createHostKey = (seed: Uint8Array): ReturnType<typeof privateKeyFromRaw> =>
+  privateKeyFromRaw(concatBytes(seed, publicKeyOf(seed)));
