@@ -50,8 +50,10 @@ export const EVENT_FORMS: Readonly<Record<Topic, TopicForms>> = {
       'market. Each `clear` step, and any other event that makes trades, has `price` and ' +
       '`energyWh`. A period can trade in several events, for example in a `continuous` market ' +
       'or a large auction: add them up. In a `metered` market, the last `settle` step has the ' +
-      "period's total, for as long as the node keeps the period. Residual sharing and trade over " +
-      'ties are not counted.',
+      "period's total, for as long as the node keeps the period. Events count a resold right " +
+      'again, and do not subtract a contract that is cancelled later. They leave out residual ' +
+      "sharing, ties, a listing's later periods, and contracts that another market settles. " +
+      "`market_prices` has each period's final figures.",
     forms: [marketEvent],
   },
   account: {

@@ -57,6 +57,10 @@ export function findTraded(
   if (market === undefined) return undefined;
   if (hasTrait(market.mechanism, 'sharesByMeter'))
     return step === 'settle' ? findShared(view, key, lines) : undefined;
-  const traded = sumTrades(market, lines);
+  // A listing makes a contract in each of its periods, and the event names only the first.
+  const traded = sumTrades(
+    market,
+    lines.filter(({ fields }) => fields.period === period),
+  );
   return isClearing || traded.energyWh > 0n ? traded : undefined;
 }

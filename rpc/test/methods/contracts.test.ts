@@ -9,12 +9,13 @@ import { printAccount } from '../../../core/src/ids.js';
 import { RPC_PAGE } from '../../../core/src/limits.js';
 import type { Side } from '../../../core/src/tx.js';
 import { OFFERS } from '../../../state/src/markets/bilateral/tables.js';
-import { Pairs, pairsGenesis } from '../../../state/test/bilateral.js';
+import { type Options, Pairs, pairsGenesis } from '../../../state/test/bilateral.js';
 import { PERIOD, person, QUICK } from '../../../state/test/harness.js';
 import { leafQuestion } from '../../../client/src/verify/proven.js';
 import { leavesAt } from '../../src/methods/read.js';
 import type { NodeView } from '../../src/methods/view.js';
 import { asksOf } from './asks.js';
+import { listTraded } from './marketEvents.js';
 import { FakeView } from '../../../node/test/fakeView.js';
 
 const HOMES = ['a', 'b', 'c'];
@@ -146,9 +147,7 @@ test('more offers than a page holds come in pages, each once; what has ended is 
   assert.deepEqual([ids.size, Math.min(...(ids as Set<number>))], [RPC_PAGE + 10, 10]);
 });
 
-test('account_period has a contract that was made before its settling market opened', () => {
-  const more = [{ id: 'spot', mechanism: 'uniform', params: { feedIn: '0.5', retail: '0.75' } }];
-  const options = { homes: HOMES, more, meters: 'spot', params: { beside: ['spot'] } };
+function createViewed(options: Options) {
   const view = new FakeView(pairsGenesis(options), { signing: QUICK });
   const pairs = new Pairs(options);
   const take = pairs.take.bind(pairs);
@@ -156,6 +155,19 @@ test('account_period has a contract that was made before its settling market ope
     take(timeMs, txs);
     view.block(timeMs, txs);
   };
+  return { view, pairs };
+}
+
+test("the event of a listing over several periods has its own period's energy", () => {
+  const { view, pairs } = createViewed({ homes: HOMES });
+  pairs.agree(1000n, { seller: 'a', buyer: 'b', kwh: 1, price: 640, period: 8n, count: 3 });
+  assert.deepEqual(listTraded(view), [['640', '1000']]);
+});
+
+test('account_period has a contract that was made before its settling market opened', () => {
+  const more = [{ id: 'spot', mechanism: 'uniform', params: { feedIn: '0.5', retail: '0.75' } }];
+  const options = { homes: HOMES, more, meters: 'spot', params: { beside: ['spot'] } };
+  const { view, pairs } = createViewed(options);
   pairs.agree(1000n, { seller: 'a', buyer: 'b', kwh: 1, price: 640, period: 8n });
   const account = pairs.chain.id(person('b'));
   const { entries } = asksOf(view).account_period({ account, market: 'spot', period: 8n });
