@@ -58,7 +58,7 @@ test('a reader that stays open leaves the rewrite due', async (t) => {
   const store = await createStore(t);
   const close = await store.openReader();
   await store.expire();
-  await store.scrubber.rewriteFiles(3n, 7n);
+  assert.equal(await store.scrubber.rewriteFiles(3n, 7n), false);
   assert.equal(store.scrubber.readRewrittenMs(), 0n);
   await close();
   await store.scrubber.rewriteFiles(3n, 8n);

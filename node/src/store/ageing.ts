@@ -106,10 +106,11 @@ export class Ageing {
   }
 
   async #scrub(nowMs: bigint): Promise<void> {
-    const { store } = this.#needs;
+    const { store, log } = this.#needs;
     // This makes a new state checkpoint due, also on a quiet chain.
     if (store.changes.count !== undefined) store.changes.count = Number.POSITIVE_INFINITY;
-    await store.scrubber.rewriteFiles(findFirstKept(store), nowMs);
+    if (!(await store.scrubber.rewriteFiles(findFirstKept(store), nowMs)))
+      log.warn({}, 'a long query keeps expired data in the files; trying again tomorrow');
   }
 
   /** When it resolves the store may be closed. */

@@ -59,9 +59,9 @@ export class Scrubber {
 
   /**
    * Rewrites all files outside the archive, and the bundles that have expired since last time. If
-   * a reader stays open, the mark does not move, so the rewrite remains due.
+   * a reader stays open, it returns false, and the rewrite remains due.
    */
-  async rewriteFiles(firstKept: bigint, nowMs: bigint): Promise<void> {
+  async rewriteFiles(firstKept: bigint, nowMs: bigint): Promise<boolean> {
     const before = readSealed(this.#kv, MARK_KEY)?.height ?? 1n;
     const bundles = rangeOf(SPACE.bundle);
     const extend = (key: Uint8Array): Uint8Array => concatBytes(key, Uint8Array.of(0));
@@ -72,15 +72,16 @@ export class Scrubber {
       { from: locate(before), to: locate(firstKept) },
       { from: bundles.to, to: Uint8Array.of(0xff) },
     ];
-    if (!(await this.#flushAfterReaders())) return;
+    if (!(await this.#flushAfterReaders())) return false;
     for (const range of ranges) {
       // LevelDB rewrites a table of its last level only if a newer table overlaps it.
       await this.#write([{ key: range.from }, { key: range.to }], { sync: false });
       await this.#kv.compact(range);
     }
     // A reader that began meanwhile holds on to the replaced files.
-    if (!(await this.#flushAfterReaders())) return;
+    if (!(await this.#flushAfterReaders())) return false;
     await this.#write([seal(MARK_KEY, firstKept, u64be(nowMs))], { sync: false });
+    return true;
   }
 
   /** Any compaction turns the log into a table, and deletes the files that nobody reads. */
