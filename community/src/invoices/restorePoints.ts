@@ -1,5 +1,5 @@
 // How far the register had come each time that it was restored. What the chain has after such a
-// point may have been issued by the register that was lost (docs/operators/backup.md).
+// point may have been issued by the register that was lost (docs/operators/restore.md).
 import { z } from 'zod';
 import { present } from '../../../core/src/assert.js';
 import { defineMeta, type Register } from '../register/database.js';

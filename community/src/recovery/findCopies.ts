@@ -83,7 +83,7 @@ const refuseNoCopy = (): ProtocolError =>
   new ProtocolError(
     'NOT_FOUND',
     "neither this machine nor a connected one has a copy of the register: have the neighbours' " +
-      'machines switched on and try again, or restore a backup (docs/operators/backup.md)',
+      'machines switched on and try again, or restore a backup (docs/operators/restore.md)',
   );
 
 /** Fetches what `folder` lacks. The pieces stay encrypted. Throws NOT_FOUND. */
