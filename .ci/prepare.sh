@@ -77,6 +77,10 @@ install_programs() {
   # The exported journal is added up by real accounting software.
   command -v hledger >/dev/null || install_packages hledger ||
     declare_missing hledger "hledger could not be installed: its test is skipped"
+  # Backups go to a real exFAT file system, which needs FUSE and a loop device.
+  { { command -v mount.exfat-fuse >/dev/null || install_packages exfat-fuse exfatprogs; } &&
+    [ -w /dev/fuse ] && losetup --find >/dev/null; } ||
+    declare_missing exfat "exFAT cannot be mounted: its tests are skipped"
 }
 
 # The long tests run the image in Podman, and the program on ARM under qemu.
@@ -102,6 +106,10 @@ install_references() {
   install_python opendss opendssdirect.py==0.9.4
   # E-invoices and bank files are checked against the official schemas and rules.
   install_python validators factur-x==7.10 saxonche==13.1.1 sepaxml==2.7.0 lxml==6.2.1
+  # busbar/testing runs in the test runners that the manual lists.
+  npm install --prefix .cache/runners --ignore-scripts --no-audit --no-fund --silent \
+    vitest@5.1.2 jest@30.5.2 jest-environment-jsdom@30.5.2 jsdom@31.3.0 ||
+    declare_missing runners "Vitest and Jest could not be fetched: their tests are skipped"
 }
 
 # The installations mostly wait for the network, so they run beside the build.
@@ -119,10 +127,7 @@ else
 fi
 wait
 
-if [ -n "${needs_roots:-}" ] && is_present roots; then
-  npm run -s test:prepare ||
-    declare_missing roots "the Debian roots could not be made: Podman and qemu are not tested"
-fi
+if [ -n "${needs_roots:-}" ] && is_present roots; then npm run -s test:prepare; fi
 cargo -V >/dev/null 2>&1 || declare_missing rust "no Rust: the tests of the native module are skipped"
 command -v systemd-analyze >/dev/null || declare_missing systemd "no systemd: unit files are not verified"
 unshare --mount --net ip link add hub type bridge 2>/dev/null ||

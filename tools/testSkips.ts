@@ -30,6 +30,8 @@ const EXPECTED_SKIPS: readonly ExpectedSkip[] = [
   expectWithout('vsftpd', /^vsftpd is not installed/),
   expectWithout('prometheus', /^prometheus is not installed/),
   expectWithout('hledger', /^hledger is not installed/),
+  expectWithout('exfat', /^exFAT cannot be mounted/),
+  expectWithout('runners', /^Vitest and Jest are not installed/),
   expectWithout('systemd', /^systemd-analyze is not installed/),
   expectWithout('roots', /^(Podman|qemu) is not prepared/),
   expectWithout('rust', /native module/),

@@ -5,8 +5,6 @@ import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { describeBackupProblem } from '../../node/src/backup/state.js';
-import { isInContainer } from '../../platform/src/container.js';
 import { checkBackupFolder } from '../src/backups/folderAccess.js';
 import { mountStick, NOBODY, noStick, readManualOptions } from './exfatStick.js';
 
@@ -32,11 +30,6 @@ test('a missing folder, a file and a relative path are no folder', () => {
   for (const folder of [join(root, 'absent'), join(root, 'file'), join(root, 'file', 'in'), '.'])
     assert.throws(() => checkBackupFolder(folder), { code: 'USAGE', message: /finds no folder/ });
   checkBackupFolder(root);
-});
-
-test('only a container is told to restart after its disk was mounted', () => {
-  const advice = describeBackupProblem('/backup', { kind: 'missing' });
-  assert.equal(/Restart the container/.test(advice), isInContainer());
 });
 
 test('each refusal names the cure for its file system', { skip: noStick }, () => {

@@ -1,12 +1,13 @@
 // A USB stick with exFAT, as an image that the line of the manual mounts.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 
-const NEEDED = ['/sbin/mount.exfat-fuse', '/sbin/mkfs.exfat', '/dev/fuse', '/dev/loop-control'];
+const NEEDED = ['/sbin/mount.exfat-fuse', '/sbin/mkfs.exfat', '/dev/fuse'];
+const canMount = () => NEEDED.every(existsSync) && spawnSync('losetup', ['--find']).status === 0;
 export const noStick =
   (process.getuid?.() !== 0 && 'only root can mount a stick') ||
-  (!NEEDED.every(existsSync) && 'exfat-fuse is not installed');
+  (!canMount() && 'exFAT cannot be mounted: it needs exfat-fuse, exfatprogs and a loop device');
 
 /** Stands for Busbar's user. */
 export const NOBODY = 65534;

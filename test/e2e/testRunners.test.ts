@@ -1,5 +1,5 @@
-// `busbar/testing` in the test runners that docs/developers/test-a-program.md lists. CI installs
-// them: npm install --prefix .cache/runners vitest jest jsdom jest-environment-jsdom
+// `busbar/testing` in the test runners that docs/developers/test-a-program.md lists. .ci/prepare.sh
+// installs them.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
