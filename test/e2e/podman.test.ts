@@ -65,7 +65,9 @@ test('Podman needs no list of registries to find the base images', () => {
 });
 
 test('a community is founded through the published port, as the user node', { skip }, async () => {
-  await machine.shell(findCommand('install', /^podman run .*/m));
+  await machine.shell('install -d --owner=1000 stick');
+  const run = findCommand('install', /^podman run .*/m);
+  await machine.shell(run.replace(' -v ', ' -v "$PWD/stick:/backup" -v '));
   await waitForStatus('waiting');
   await machine.podman('healthcheck', 'run', 'my-busbar');
   assert.equal(await machine.podman('exec', 'my-busbar', 'stat', '-c%U', '/proc/1/'), 'node');
@@ -77,7 +79,7 @@ test('a community is founded through the published port, as the user node', { sk
   const code = /Sign-in code: (\S+)/.exec(await machine.podman('logs', 'my-busbar'))?.[1];
   signedIn.push('--oauth2-bearer', (await call('claim', { code })).token);
   const place = { name: 'Oak Street', country: 'AT', zone: 'Europe/Vienna' };
-  await call('found', { ...place, market: 'sharing', price: '0.12' });
+  await call('found', { ...place, market: 'sharing', price: '0.12', backups: '/backup' });
   await call('confirmFounding');
   await waitFor('the founding ends', () => call('finish'));
   assert.match(await machine.podman('logs', 'my-busbar'), /"signatures":"module"/);
@@ -85,11 +87,26 @@ test('a community is founded through the published port, as the user node', { sk
 
 test("after a power cut, Podman's unit starts the community again", { skip }, async () => {
   await machine.boot('isolated');
+  // The backup disk is not mounted yet.
+  await machine.shell('mv stick disk; mkdir stick');
   await assert.rejects(ask(`http://${ADDRESS}:9500/health`));
   const name = findCommand('install', /(?<=^systemctl --user enable --now )\S+/m);
   const unit = readFileSync(`/usr/lib/systemd/user/${name}.service`, 'utf8');
   await machine.shell(present(/^ExecStart=(.*)/m.exec(unit)?.[1], 'the command of the unit'));
   await waitForStatus('running');
+});
+
+test('a disk that is mounted too late needs a restart, and doctor says so', { skip }, async () => {
+  const runDoctor = () => machine.shell('podman exec my-busbar busbar doctor || true');
+  await machine.shell('mount --bind disk stick');
+  await waitFor('the advice', async () => assert.match(await runDoctor(), /Restart the container/));
+  await machine.podman('restart', 'my-busbar');
+  await waitForStatus('running');
+  await waitFor('a working backup', async () => {
+    const report = await runDoctor();
+    assert.match(report, /centre/);
+    assert.doesNotMatch(report, /backup in \S+ is missing/);
+  });
 });
 
 test('a command finds the community of a stopped container', { skip }, async () => {

@@ -99,13 +99,13 @@ export interface Container {
   /** Runs a command inside, as root. */
   exec(...command: readonly string[]): Promise<string>;
   shell(script: string): Promise<string>;
-  /** Signals process 1, and returns its exit status. */
-  stop(signal?: NodeJS.Signals): Promise<number>;
+  /** Kills process 1, and returns its exit status. */
+  stop(): Promise<number>;
 }
 
 const running = new Set<Container>();
 export const stopContainers = (): Promise<unknown> =>
-  Promise.all([...running].map((container) => container.stop('SIGKILL')));
+  Promise.all([...running].map((container) => container.stop()));
 
 /** `args` are further options of systemd-nspawn, and the command. */
 export async function startContainer(
@@ -127,9 +127,9 @@ export async function startContainer(
     ip,
     exec: (...command) => run(...enter, ...command),
     shell: async (script) => (await run(...enter, 'sh', '-ec', script)).trim(),
-    stop(signal = 'SIGTERM') {
+    stop() {
       running.delete(container);
-      if (child.exitCode === null) process.kill(leader, signal);
+      if (child.exitCode === null) process.kill(leader, 'SIGKILL');
       return ended;
     },
   };
