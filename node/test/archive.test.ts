@@ -162,7 +162,11 @@ test('a running node leaves a week to go back, and the newest 1,000 blocks', asy
     await long.block(day * DAY_MS);
     let look = (): void => undefined;
     const timers = { after: (_: number, action: () => void) => ((look = action), () => undefined) };
-    const log = { info() {}, error: (data: object) => assert.fail(JSON.stringify(data)) };
+    const log = {
+      info() {},
+      warn() {},
+      error: (data: object) => assert.fail(JSON.stringify(data)),
+    };
     const ageing = new Ageing({ store, chainId, timers, log });
     ageing.start();
     look();

@@ -25,7 +25,7 @@ const REWRITE_DAYS = 7;
 export interface AgeingNeeds {
   readonly store: BlockStore;
   readonly timers: Timers;
-  readonly log: Pick<Log, 'info' | 'error'>;
+  readonly log: Pick<Log, 'info' | 'warn' | 'error'>;
   /** Without it, nothing expires. */
   readonly node?: OwnNode;
   readonly chainId: Hash;
