@@ -1,5 +1,6 @@
-// What a restore could not bring back, for the terminal and the console (docs/operators/restore.md).
-// The restore leaves a record in the community's folder; the rest follows from register and chain.
+// What a restore could not bring back, for the terminal and the console
+// (docs/operators/restore.md). The restore leaves a record in the community's folder; the rest
+// follows from register and chain.
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { toldBy } from '../../../bills/src/statement/known.js';
