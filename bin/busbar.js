@@ -7,14 +7,15 @@ import { fileURLToPath } from 'node:url';
 
 // npm only warns of an older version, on which the program would fail at some later point.
 const { engines } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
-const needed = Number(engines.node.replace('>=', ''));
-if (Number.parseInt(process.versions.node, 10) < needed) {
+// Node.js 22 is the last with an official build for 32-bit ARM, where a household can run.
+const needed = process.arch === 'arm' ? '22.15' : engines.node.replace('>=', '');
+const rank = (version) => {
+  const [major, minor = 0] = version.split('.').map(Number);
+  return major * 1000 + minor;
+};
+if (rank(process.versions.node) < rank(needed)) {
   const cause = `this is Node.js ${process.versions.node}, but Busbar needs ${needed} or later`;
-  const advice =
-    process.arch === 'arm'
-      ? 'It has no official build for 32-bit ARM: install a 64-bit system, or compile Node.js'
-      : 'Install it, and run the command again';
-  console.error(`busbar: CONFIG: ${cause}. ${advice}.`);
+  console.error(`busbar: CONFIG: ${cause}. Install it, and run the command again.`);
   process.exit(1);
 }
 

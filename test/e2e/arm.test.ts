@@ -15,18 +15,18 @@ const skip = !existsSync(findCached('armhf')) && 'qemu is not prepared: npm run 
 const installed = new Installed();
 const NEEDS_64_BITS = /community needs a 64-bit system/;
 
-/** The processors are those of a Raspberry Pi 4 and 2. bin/busbar.js would refuse Node.js 22. */
+/** The processors are those of a Raspberry Pi 4 and 2. */
 const MACHINES = {
-  arm64: { qemu: 'qemu-aarch64-static', cpu: 'cortex-a72', main: 'bin/busbar.js' },
-  armhf: { qemu: 'qemu-arm-static', cpu: 'cortex-a7', main: 'dist/bundle/cli/main.js' },
+  arm64: { qemu: 'qemu-aarch64-static', cpu: 'cortex-a72' },
+  armhf: { qemu: 'qemu-arm-static', cpu: 'cortex-a7' },
 };
 
 /** Returns a program that replaces itself with Busbar under qemu. */
 function emulate(kind: keyof typeof MACHINES): string {
-  const { qemu, cpu, main } = MACHINES[kind];
+  const { qemu, cpu } = MACHINES[kind];
   const [root, file] = [findCached(kind), join(installed.dir, `${kind}.mjs`)];
   const node = join(root, 'usr/bin/node');
-  const line = [qemu, '-cpu', cpu, '-L', root, node, join(installed.package, main)];
+  const line = [qemu, '-cpu', cpu, '-L', root, node, installed.program];
   const args = `[...${JSON.stringify(line)}, ...process.argv.slice(2)]`;
   writeFileSync(file, `process.execve('/usr/bin/${qemu}', ${args}, process.env);`);
   return file;
