@@ -6,6 +6,7 @@ The arguments are the kWh and the highest price per kWh. The token needs a daily
 """
 import json
 import os
+import re
 import sys
 from decimal import Decimal
 from urllib.error import HTTPError
@@ -28,12 +29,13 @@ def call(method: str, **params: str) -> dict:
 
 
 def parse_units(amount: str, decimals: int) -> str:
-    """Does not round: the home refuses an amount that has too many decimals."""
-    return f"{Decimal(amount).scaleb(decimals).normalize():f}"
+    if not re.fullmatch(rf"\d+(\.\d{{1,{decimals}}})?", amount):
+        sys.exit(f"{amount}: expected a number such as 0.25, with at most {decimals} decimals")
+    return f"{Decimal(amount).scaleb(decimals):f}"
 
 
 def format_units(units: str, decimals: int) -> str:
-    return parse_units(units, -decimals)
+    return f"{Decimal(units).scaleb(-decimals).normalize():f}"
 
 
 kwh, price = sys.argv[1:]

@@ -97,7 +97,8 @@ test('the Python example buys through a home', { timeout: 120_000 }, async (t) =
       env,
       signal: t.signal,
     });
-  await assert.rejects(run('0.5', '0.25001'), /my_order: expected a whole number/);
+  for (const price of ['0.25001', '0,25'])
+    await assert.rejects(run('0.5', price), /expected a number such as 0\.25, with at most \d dec/);
   await seller.placeOrder({ side: 'sell', kwh: '1', price: '0.10' });
   const clear = async (): Promise<void> => {
     for await (const event of events)
