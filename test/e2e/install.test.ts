@@ -26,6 +26,8 @@ const EXAMPLES = ['bot.ts', 'feed.ts', 'trade.test.ts', 'transfer.ts', 'watch.ts
   join(PROGRAMS, name),
 );
 const clock = new SharedClock();
+// The package's nodes and homes run with their own heap flags (test/support/preload.ts).
+process.env.TEST_HEAP_FLAGS = '1';
 const installed = new Installed();
 const net = new DevNetwork({
   rate: 1,

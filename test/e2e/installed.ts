@@ -25,8 +25,6 @@ interface Lock {
 }
 
 const FOLDER = 'a folder';
-/** Without the runner's preload, so that the program runs with its own heap flags. */
-const AS_SHIPPED = { ...process.env, NODE_OPTIONS: undefined };
 const QUIET = ['--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
 
 /** What an install of the packed file alone would write down, with the versions of this project. */
@@ -94,7 +92,7 @@ export class Installed {
   /** What a command prints there. */
   async run(command: string, ...args: readonly string[]): Promise<string> {
     // A test that runs there must not report to this test's runner.
-    const env = { ...AS_SHIPPED, NODE_TEST_CONTEXT: undefined };
+    const env = { ...process.env, NODE_TEST_CONTEXT: undefined };
     return (await run(command, args, { cwd: this.dir, env })).stdout;
   }
 
@@ -104,7 +102,7 @@ export class Installed {
 
   /** Starts Node.js there, until `stopAll`. */
   start(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
-    const options = { cwd: this.dir, env: { ...AS_SHIPPED, ...env } };
+    const options = { cwd: this.dir, env: { ...process.env, ...env } };
     const child = spawn(process.execPath, args, options);
     this.#children.push(child);
     let output = '';

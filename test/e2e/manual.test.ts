@@ -30,7 +30,6 @@ const NOT_RUN: Exceptions = [
   [/^several-machines: (busbar backup|docker compose)/, 'for hand-built nodes, or needs Docker'],
   [/^terminal: busbar setup$/, 'the alternative to busbar run'],
   [/^statement: .*--countersigned/, "needs a week of neighbours' signatures"],
-  [/^importing: .*--watch/, 'waits 30 seconds for each file'],
   [/^meters: busbar meter gateway/, 'needs a meter on a serial port'],
   [/^dso-program: busbar grid run/, "needs the DSO's measurements and a trading reputation market"],
 ];

@@ -31,7 +31,7 @@ function resolveWithoutDisk(): void {
   });
 }
 
-keepDefaultHeap();
+if (process.env.TEST_HEAP_FLAGS === undefined) keepDefaultHeap();
 // The bundle is tested with its own lookup.
 const entry = process.argv[1] ?? '';
 if (entry.startsWith(fileURLToPath(DIST)) && !entry.includes('bundle')) resolveWithoutDisk();
