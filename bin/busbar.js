@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 // npm only warns of an older version, on which the program would fail at some later point.
 const { engines } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
 // Node.js 22 is the last with an official build for 32-bit ARM, where a household can run.
+// The bundle needs `registerHooks`, which 22.15 added.
 const needed = process.arch === 'arm' ? '22.15' : engines.node.replace('>=', '');
 const rank = (version) => {
   const [major, minor = 0] = version.split('.').map(Number);
