@@ -99,6 +99,7 @@ test('the Python example buys through a home', { timeout: 120_000 }, async (t) =
     });
   for (const price of ['0.25001', '0,25'])
     await assert.rejects(run('0.5', price), /expected a number such as 0\.25, with at most \d dec/);
+  await assert.rejects(run('0.5', '25'), /my_order: .*PRICE_BOUNDS/);
   await seller.placeOrder({ side: 'sell', kwh: '1', price: '0.10' });
   const clear = async (): Promise<void> => {
     for await (const event of events)

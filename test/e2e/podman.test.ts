@@ -1,7 +1,7 @@
 // The image and the add-on in real Podman, with the commands of docs/install.md. Debian 13 with
 // this machine's Node.js stands in for the base image. Each test builds on the last.
 import assert from 'node:assert/strict';
-import { chownSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { unzipSync } from 'fflate';
@@ -102,7 +102,10 @@ test('a disk that is mounted too late needs a restart, and doctor says so', { sk
   await waitFor('the advice', async () => assert.match(await runDoctor(), /Restart the container/));
   await machine.podman('restart', 'my-busbar');
   await waitForStatus('running');
-  await waitFor('a working backup', async () => {
+  const backUp = () => machine.podman('exec', 'my-busbar', 'busbar', 'rpc', 'backups_create');
+  const { name } = JSON.parse(await waitFor('a new restore point', backUp));
+  assert.ok(existsSync(join(machine.dir, 'disk', name)), `${name} is on the disk`);
+  await waitFor('the end of the warning', async () => {
     const report = await runDoctor();
     assert.match(report, /centre/);
     assert.doesNotMatch(report, /backup in \S+ is missing/);
