@@ -1,10 +1,9 @@
-// The test runner behind `npm test`, `test:gate`, `test:long` and `test:times`. It runs the checks
-// first, and stops if one fails. Its last line is 'N passed, N failed, N skipped'; running no test
-// is a failure.
+// The test runner behind `npm test`, `test:gate` and `test:long`. It runs the checks first, and
+// stops if one fails. Its last line is 'N passed, N failed, N skipped'; running no test is a
+// failure.
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { ProtocolError } from '../core/src/errors.js';
-import { checkBudgets } from './testBudget.js';
 import { describeSelection, listChangedFiles, selectAffected } from './testChanges.js';
 import { formatSecondsSince, runTestFiles, SILENCE_MS } from './testFiles.js';
 import { type Job, listJobs, type Suite, selectPart } from './testJobs.js';
@@ -12,21 +11,18 @@ import { type Outcome, summariseFailures, sumOutcomes } from './testOutcome.js';
 import { prepareForProcesses } from './testProcess.js';
 import { readMachine, rejectUnexpectedSkips, summariseSkips } from './testSkips.js';
 import { toCompiled } from './testSources.js';
-import { startScaling } from './testSpeed.js';
-import { logTimes, type Times, updateTimes } from './testTimes.js';
 
 const USAGE = `Usage: npm test -- [options] [STAGE ...] [PATH ...]
-  (no option)   run the short suite, with the stages tidy, lint, docs, unit, e2e and budget
+  (no option)   run the short suite, with the stages tidy, lint, docs, unit and e2e
   --gate        run what the gate adds to it, with the stages sim, unit and e2e
   --long        run all that is not in the short suite, with the same stages
   --all         run the short and the long suite
-  --part K/N    run only the Kth of N parts of equal length
+  --part K/N    run only the Kth of N parts
   --changed     add the long tests that depend on files with uncommitted changes
   --since REF   like --changed, for all changes since this branch left the commit REF
   --keep-going  continue after a check has failed
   --serial      run one file at a time
   --list        print the jobs instead of running them
-  --times       record the times of earlier runs, and run what still has no valid time
 A PATH, such as state/test, selects files.`;
 
 /** Many tests wait for timers or sockets, so a third file keeps two cores busy. */
@@ -44,7 +40,6 @@ const OPTIONS = {
   'keep-going': FLAG,
   serial: FLAG,
   list: FLAG,
-  times: FLAG,
   help: FLAG,
 } as const;
 
@@ -78,7 +73,7 @@ function chooseJobs(all: readonly Job[], given: Arguments): readonly Job[] {
   const others = all.filter((job) => !isInSuites(job));
   const affected = since === undefined ? [] : listAffected(others, since);
   const jobs = all.filter((job) => isInSuites(job) || affected.includes(job.name));
-  const known = ['budget', ...jobs.map(({ stage }) => stage)];
+  const known = jobs.map(({ stage }) => stage);
   const unknown = stages.find((name) => !known.includes(name));
   if (unknown !== undefined)
     throw new ProtocolError('CONFIG', `The chosen suite has no stage "${unknown}".\n${USAGE}`);
@@ -93,20 +88,9 @@ function chooseJobs(all: readonly Job[], given: Arguments): readonly Job[] {
 async function runJobs(jobs: readonly Job[], { serial }: Arguments): Promise<Outcome> {
   const title = [...new Set(jobs.map(({ stage }) => stage))].join(', ');
   console.log(`\n== ${title}`);
-  const [startMs, scale] = [performance.now(), startScaling()];
-  const onEnd = (index: number, measured: Times, { failed, skips }: Outcome): void => {
-    const [job, times] = [jobs[index], scale(measured)];
-    if (job === undefined || failed > 0) return;
-    const isCutShort = skips.length > 0 && times.cpuSeconds < job.times.cpuSeconds;
-    logTimes(job, isCutShort ? job.times : times);
-  };
+  const startMs = performance.now();
   const atOnce = serial ? 1 : AT_ONCE;
-  const outcome = await runTestFiles(jobs, {
-    atOnce,
-    silenceMs: SILENCE_MS,
-    print: console.log,
-    onEnd,
-  });
+  const outcome = await runTestFiles(jobs, { atOnce, silenceMs: SILENCE_MS, print: console.log });
   console.log(`== ${title}: ${formatSecondsSince(startMs)}`);
   if (process.env.CI !== 'true') return outcome;
   return sumOutcomes([outcome, rejectUnexpectedSkips(outcome.skips, readMachine())]);
@@ -133,8 +117,7 @@ async function main(): Promise<number> {
     console.log(USAGE);
     return 0;
   }
-  const { stages, paths } = given;
-  const jobs = given.times ? updateTimes(listJobs()) : chooseJobs(listJobs(), given);
+  const jobs = chooseJobs(listJobs(), given);
   if (given.list) {
     for (const { stage, name } of jobs) console.log(`${stage}: ${name}`);
     return 0;
@@ -142,10 +125,6 @@ async function main(): Promise<number> {
   if (jobs.some(({ suite }) => suite !== 'short') && !buildPackage()) return 1;
   prepareForProcesses();
   const outcomes = await runChecksFirst(jobs, given);
-  if (given.times) updateTimes(listJobs());
-  // The budget comes last, so that a changed test runs before its time is asked for.
-  const isWhole = stages.length + paths.length === 0 && chooseSuites(given).includes('short');
-  if (isWhole || stages.includes('budget')) outcomes.push(checkBudgets(listJobs(), console.log));
   const { passed, failed, skips, failures } = sumOutcomes(outcomes);
   if (passed + failed === 0) console.log('== failed: no test ran');
   for (const line of summariseSkips(skips)) console.log(line);

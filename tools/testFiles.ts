@@ -5,7 +5,6 @@ import { needsOwnProcess } from './testIsolation.js';
 import { createFailure, FileLog, type Outcome, OutputTail, sumOutcomes } from './testOutcome.js';
 import { type Exit, startProcess } from './testProcess.js';
 import type { TestMessage } from './testReporter.js';
-import type { Times } from './testTimes.js';
 
 export interface TestRun {
   /** How many files run at the same time. */
@@ -13,8 +12,6 @@ export interface TestRun {
   /** A file that prints nothing for so long is ended, with all that it has started. */
   readonly silenceMs: number;
   readonly print: (line: string) => void;
-  /** Receives the index of each task as it ends. */
-  readonly onEnd?: (index: number, times: Times, outcome: Outcome) => void;
 }
 
 /** A program that checks one thing. It counts as one test, which passes with exit status 0. */
@@ -54,13 +51,9 @@ export const formatSecondsSince = (startMs: number): string =>
 export const formatCommand = ({ args, seed }: Tool): string =>
   `${seed === undefined ? '' : `BUSBAR_SEED=${seed} `}node ${args.join(' ')}`;
 
-export async function runTool(
-  tool: Tool,
-  run: TestRun,
-  onCpu?: (seconds: number) => void,
-): Promise<Outcome> {
+export async function runTool(tool: Tool, run: TestRun): Promise<Outcome> {
   const output = new OutputTail(run.print);
-  const options = { silenceMs: run.silenceMs, onLine: output.add, seed: tool.seed, onCpu };
+  const options = { silenceMs: run.silenceMs, onLine: output.add, seed: tool.seed };
   const { status } = await startProcess(tool.args, options).exit;
   if (status === 0) return { passed: 1, failed: 0, skips: [], failures: [] };
   return createFailure(output.describe(`== failed (${status}): ${formatCommand(tool)}`));
@@ -84,11 +77,8 @@ class Pool {
 
   async runTools(queue: ToolTask[]): Promise<void> {
     for (let task = queue.shift(); task !== undefined; task = queue.shift()) {
-      const spent = { startMs: performance.now(), cpuSeconds: 0 };
-      const outcome = await runTool(task.tool, this.#run, (seconds) => {
-        spent.cpuSeconds = seconds;
-      });
-      this.#report(task, outcome, spent);
+      const startMs = performance.now();
+      this.#report(task, await runTool(task.tool, this.#run), startMs);
     }
   }
 
@@ -101,12 +91,9 @@ class Pool {
       const { exit } = startProcess([REPORTER, ...selection, file], {
         silenceMs: this.#run.silenceMs,
         onLine: log.output.add,
-        onMessage: (message) => {
-          if (message.type === 'end') log.cpuSeconds = message.cpuSeconds;
-          record(log, message);
-        },
+        onMessage: (message) => record(log, message),
       });
-      this.#report(task, log.conclude(await exit, patterns), log);
+      this.#report(task, log.conclude(await exit, patterns), log.startMs);
     }
   }
 
@@ -122,15 +109,12 @@ class Pool {
     const earlier: string[] = [];
     let task = first;
     let log = new FileLog(first.file, print);
-    let earlierCpuSeconds = 0;
-    const takeNext = (changed: readonly string[], cpuSeconds: number): void => {
-      log.cpuSeconds = cpuSeconds - earlierCpuSeconds;
-      earlierCpuSeconds = cpuSeconds;
+    const takeNext = (changed: readonly string[]): void => {
       if (changed.length > 0) print(`== ${log.file} changed ${changed.join(', ')}: new process`);
       const next =
         log.isComplete && !log.hasFailed && changed.length === 0 ? queue.shift() : undefined;
       if (next !== undefined) {
-        this.#report(task, log.conclude(CLEAN_EXIT), log);
+        this.#report(task, log.conclude(CLEAN_EXIT), log.startMs);
         earlier.push(log.file);
         task = next;
         log = new FileLog(next.file, print);
@@ -141,7 +125,7 @@ class Pool {
       silenceMs,
       onLine: (line) => log.output.add(line),
       onMessage: (message) => {
-        if (message.type === 'idle') return takeNext(message.changed, message.cpuSeconds);
+        if (message.type === 'idle') return takeNext(message.changed);
         if (message.type === 'note' || message.type === 'end') return record(log, message);
         log.isComplete ||= message.name === log.file;
         log.add({ ...message, nesting: Math.max(0, message.nesting - 1) });
@@ -151,19 +135,15 @@ class Pool {
     const exit = await worker.exit;
     if (log.hasFailed && earlier.length > 0)
       print(`== before ${log.file}, its process ran: ${earlier.join(' ')}`);
-    this.#report(task, log.conclude(exit), log);
+    this.#report(task, log.conclude(exit), log.startMs);
   }
 
-  #report(task: Task, outcome: Outcome, spent: Pick<FileLog, 'startMs' | 'cpuSeconds'>): void {
-    const { startMs, cpuSeconds } = spent;
-    const wallSeconds = (performance.now() - startMs) / 1000;
-    this.#run.onEnd?.(this.#tasks.indexOf(task), { cpuSeconds, wallSeconds }, outcome);
+  #report(task: Task, outcome: Outcome, startMs: number): void {
     this.outcomes.push(outcome);
     const name = task.tool === undefined ? task.file : formatCommand(task.tool);
-    const times = `${wallSeconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`;
     const verdict = outcome.failed > 0 ? ', FAILED' : '';
     this.#run.print(
-      `== [${this.outcomes.length}/${this.#tasks.length}] ${name}: ${times}${verdict}`,
+      `== [${this.outcomes.length}/${this.#tasks.length}] ${name}: ${formatSecondsSince(startMs)}${verdict}`,
     );
   }
 }

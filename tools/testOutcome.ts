@@ -81,7 +81,6 @@ export class FileLog {
   readonly #results: TestResult[] = [];
   /** Whether all tests have been reported; `process.exit` can cut a file short. */
   isComplete = false;
-  cpuSeconds = 0;
 
   constructor(file: string, print: (line: string) => void) {
     this.file = file;

@@ -1,6 +1,6 @@
 // A process that the test runner starts, and ends if it falls silent. `node --test` would wait for
 // it for ever, and not say for which file.
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Duplex, Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readChildCpuSeconds, type TestMessage } from './testReporter.js';
+import type { TestMessage } from './testReporter.js';
 
 export interface Exit {
   readonly status: number | string;
@@ -23,8 +23,6 @@ export interface ProcessOptions {
   /** The second seed of randomised tests (test/seed.ts). */
   readonly seed?: number | undefined;
   readonly onMessage?: (message: TestMessage) => void;
-  /** Receives the CPU time of the process and its descendants when it has ended. */
-  readonly onCpu?: ((seconds: number) => void) | undefined;
 }
 
 export interface TestProcess {
@@ -47,22 +45,6 @@ const PRELOAD = `--import=${new URL('../test/support/preload.js', import.meta.ur
 /** The process groups under way. */
 const groups = new Set<number>();
 
-let countedCpuSeconds = 0;
-
-/** Returns the CPU time of the children that have ended since the last call. */
-function takeChildCpuSeconds(): number {
-  const before = countedCpuSeconds;
-  countedCpuSeconds = readChildCpuSeconds();
-  return countedCpuSeconds - before;
-}
-
-/** Returns what Node.js prints with `args`. Its CPU time is added to no job's. */
-export function runUncounted(args: readonly string[]): string {
-  const output = execFileSync(process.execPath, args, { env: {}, encoding: 'utf8' });
-  takeChildCpuSeconds();
-  return output;
-}
-
 function endGroup(pid: number): void {
   try {
     process.kill(-pid, 'SIGKILL');
@@ -73,7 +55,6 @@ function endGroup(pid: number): void {
 
 /** Call this once, before the first process is started. */
 export function prepareForProcesses(): void {
-  takeChildCpuSeconds();
   // Each process would load these certificates, but only the installation of the package can need
   // them (test/e2e/installed.ts).
   if (process.env.NODE_EXTRA_CA_CERTS !== undefined)
@@ -108,10 +89,6 @@ export function startProcess(args: readonly string[], options: ProcessOptions): 
   const { pid } = child;
   const [, stdout, stderr, channel] = child.stdio as unknown as [null, Readable, Readable, Duplex];
   if (pid !== undefined) groups.add(pid);
-  child.once('exit', () => {
-    const seconds = takeChildCpuSeconds();
-    options.onCpu?.(seconds);
-  });
   let isSilent = false;
   const watchdog = setTimeout(() => {
     isSilent = true;

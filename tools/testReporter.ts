@@ -17,10 +17,10 @@ export interface TestResult {
 export type TestMessage =
   | TestResult
   | { readonly type: 'note'; readonly text: string }
-  /** The process has reported all its tests. `cpuSeconds` counts from its start. */
-  | { readonly type: 'end'; readonly cpuSeconds: number }
+  /** The process has reported all its tests. */
+  | { readonly type: 'end' }
   /** A shared process has finished a file, which left these parts of the process changed. */
-  | { readonly type: 'idle'; readonly changed: readonly string[]; readonly cpuSeconds: number };
+  | { readonly type: 'idle'; readonly changed: readonly string[] };
 
 export const CHANNEL_FD = 3;
 
@@ -28,22 +28,7 @@ export const CHANNEL_FD = 3;
 const TOTAL = /^(tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) [\d.]+$/;
 
 // Some tests replace the functions of node:fs.
-const { readFileSync, writeSync } = fs;
-
-const TICKS_PER_SECOND = 100;
-
-/** The CPU time of the descendants that have been waited for. Only Linux reports it. */
-export function readChildCpuSeconds(): number {
-  const stat = process.platform === 'linux' ? readFileSync('/proc/self/stat', 'utf8') : '';
-  // These are cutime and cstime of proc(5), counted from the field after the program's name.
-  const [childUser = 0, childSystem = 0] = stat.replace(/.*\) /s, '').split(' ').slice(13, 15);
-  return (Number(childUser) + Number(childSystem)) / TICKS_PER_SECOND;
-}
-
-export function readCpuSeconds(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6 + readChildCpuSeconds();
-}
+const { writeSync } = fs;
 
 export function sendMessage(message: TestMessage): void {
   const bytes = Buffer.from(`${JSON.stringify(message)}\n`);
@@ -78,5 +63,5 @@ export default async function* report(events: AsyncIterable<TestEvent>): AsyncGe
     const message = toMessage(event);
     if (message !== undefined) sendMessage(message);
   }
-  sendMessage({ type: 'end', cpuSeconds: readCpuSeconds() });
+  sendMessage({ type: 'end' });
 }

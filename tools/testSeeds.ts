@@ -29,9 +29,9 @@ export const SIMULATORS: ReadonlyMap<string, string> = new Map([
 
 /** These files run many fixed seeds of a simulator, and would add only one fresh seed of it. */
 const COVERED_BY_SIMULATOR = [
-  'client/test/audit/audit.test.ts',
-  'state/test/whole/whole.test.ts',
-  'test/e2e/books.test.ts',
+  'client/test/audit/audit.long.test.ts',
+  'state/test/whole/whole.long.test.ts',
+  'test/e2e/books.long.test.ts',
 ];
 
 /** Lists the test files that take their seeds from test/seed.ts. */

@@ -11,7 +11,7 @@ import { installBls } from '../core/src/beaconKey.js';
 import { openCrypto } from '../platform/src/crypto/backend.js';
 import { nativeBls } from '../node/src/crypto/bls.js';
 import { listChangedState, readProcessState } from './testIsolation.js';
-import { CHANNEL_FD, readCpuSeconds, sendMessage } from './testReporter.js';
+import { CHANNEL_FD, sendMessage } from './testReporter.js';
 
 type Listener = (code: number) => void;
 
@@ -46,7 +46,7 @@ async function runFiles(): Promise<void> {
     await nextTurn();
     await once(process, 'beforeExit');
     mock.reset();
-    sendMessage({ type: 'idle', changed: listChangedState(before), cpuSeconds: readCpuSeconds() });
+    sendMessage({ type: 'idle', changed: listChangedState(before) });
   }
   for (const listener of closers ?? []) process.on('beforeExit', listener);
   await nextTurn();

@@ -1,4 +1,4 @@
-// `busbar order` in an open book, and where more is sealed than in a call market (node.test.ts):
+// `busbar order` in an open book, and where more is sealed than in a call market (node.long.test.ts):
 // side and energy too, and by bidding round.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';

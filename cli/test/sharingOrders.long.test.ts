@@ -1,4 +1,5 @@
 // Bills depend neither on the order in which values arrive nor on where a command was interrupted.
+// The gate runs: /orders of arrival/
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as fc from 'fast-check';

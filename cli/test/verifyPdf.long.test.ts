@@ -1,5 +1,5 @@
 // `busbar verify` on invoices as PDF: on chains that cannot seal, in a prepaid market, and on files
-// that are no invoices. verifyDocuments.test.ts has the forgeries of sealed ones.
+// that are no invoices. verifyDocuments.long.test.ts has the forgeries of sealed ones.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -184,7 +184,7 @@ test('the journal has VAT by rate and the payments, and names stay text', async 
   } as const;
   const rows = createJournal(register, options);
   const who = `1-0001,M1,"'=1+1 <b>&""Müller",,,EUR`;
-  // The columns up to Payment are those of release 0.7.0; ledger.test.ts has the others.
+  // The columns up to Payment are those of release 0.7.0; ledger.gate.test.ts has the others.
   const paid = rows.filter((row) => row[1] !== 'Bank statement').map((row) => row.slice(0, 16));
   assert.deepEqual(Buffer.from(writeJournalCsv(paid, 'en')).toString().trim().split('\r\n'), [
     'Date,Kind,Number,Member,Name,VAT ID,Corrects,Currency,Net,Net 10 %,VAT 10 %,Net 20 %,' +

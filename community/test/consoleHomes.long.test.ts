@@ -94,7 +94,7 @@ test('the page tells a proved alarm from a mere claim', { skip: noBrowser }, asy
   await page.addInitScript(site.signInScript);
   await page.goto(`${site.url}console/#/alarms`);
   await page.getByText('No home has reported an alarm').waitFor();
-  // alarms.test.ts gets such a list from a real home and a lying node.
+  // alarms.gate.test.ts gets such a list from a real home and a lying node.
   const claimed = {
     currency: 'EUR',
     priceDecimals: 4,

@@ -1,5 +1,5 @@
 // A battery that sells to neighbours (decision 0054): its estimate of their demand, its plan, and
-// the running home program. With a whole street on a chain: lab/test/batteryStreet.test.ts.
+// the running home program. With a whole street on a chain: lab/test/batteryStreet.long.test.ts.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';

@@ -1,5 +1,5 @@
 // Homes as real processes that are killed with -9 at any moment and started again: what it costs
-// them. A short form is in programKilled.test.ts, the long one in tools/bench/homeKills.ts.
+// them. A short form is in programKilled.long.test.ts, the long one in tools/bench/homeKills.ts.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { equalBytes } from '../../core/src/bytes.js';

@@ -1,5 +1,7 @@
 // Real home programs beside a sole validator that changes one thing and signs everything again. The
 // seed chooses the lie for each market and layout. client/test/audit has far more histories.
+// The gate runs: /call on sheets, lie/
+// The gate runs: /metered on tree, lie/
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

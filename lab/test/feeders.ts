@@ -1,5 +1,5 @@
 // Small feeders that between them use all that the sweep models, each in the ways that scripts
-// write it. agree.test.ts gives them to both engines.
+// write it. agree.gate.test.ts gives them to both engines.
 
 const LATERALS = `
 Set DefaultBaseFrequency=50

@@ -1,4 +1,4 @@
-// The stepper with real nodes in one process. test/e2e/steppedDev.test.ts has node processes.
+// The stepper with real nodes in one process. test/e2e/steppedDev.long.test.ts has node processes.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { Money } from '../../core/src/amount.js';

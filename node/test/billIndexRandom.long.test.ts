@@ -1,5 +1,6 @@
 // The bill index against the blocks themselves, on the random histories of state/test/whole: all
 // mechanisms and rules versions, corrections, parked periods, ties, and homes that come and go.
+// The gate runs: /history of seed/
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,7 @@
 // consensus 8.2i: a store that began with a snapshot checks its history while blocks arrive, is
 // killed at random writes, and is then equal to one that synced from block 1. BUSBAR_SEED repeats
 // the chains, and BUSBAR_HISTORIES=N draws N new ones.
+// The gate runs: /^seed \d+: a chain/
 import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -25,7 +25,7 @@ const SPOT = {
   params: { feedIn: '0.08', retail: '0.30', correctionDays: 1 },
   offsets: { close: 300_000, clear: 600_000, pay: 780_000 },
 };
-/** These stores hold only leaves; sheets.test.ts has those with sheets. */
+/** These stores hold only leaves; sheets.gate.test.ts has those with sheets. */
 const JSON_FILE = testGenesis(HOMES, { markets: [SPOT], layout: 'tree' });
 export const GENESIS = readGenesis(JSON_FILE);
 /** Who has signed is tested with real nodes. */

@@ -1,4 +1,4 @@
-// The example bot, as a process at a real home. test/e2e/install.test.ts has it trade.
+// The example bot, as a process at a real home. test/e2e/install.gate.test.ts has it trade.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 // Set-off in the naive model (settlement 3.2a). The model covers two accounts that owe each other.
-// The result of longer cycles depends on the order of the search; setOff.test.ts covers those.
+// The result of longer cycles depends on the order of the search; setOff.gate.test.ts covers those.
 import { min, type Purse } from './modelMarket.js';
 
 type Purses = ReadonlyMap<string, Purse>;

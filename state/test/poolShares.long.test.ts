@@ -1,5 +1,5 @@
 // Shared energy with the pool as its counterparty (settlement 14). What a household can learn is
-// tested in rpc/test/methods/poolSight.test.ts.
+// tested in rpc/test/methods/poolSight.long.test.ts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Money, PeriodIndex } from '../../core/src/amount.js';

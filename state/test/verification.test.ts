@@ -114,7 +114,7 @@ test('chains of earlier rules ask nobody', () => {
 
 test('a party disputes what was delivered; the regulator or a correction answers', () => {
   const regulator = { publicKey: toHex(person('regulator').key) };
-  // From version 6 a decision is final; cli/test/regulator.test.ts tests those rules.
+  // From version 6 a decision is final; cli/test/regulator.gate.test.ts tests those rules.
   const chain = settled({ regulator, format: 5 });
   const at = { market: 'spot', period: 1n as PeriodIndex };
   const id = contractIdOf(chain.at.chain.chainId, { ...at, index: 0n });

@@ -5,7 +5,7 @@
 import { parseArgs } from 'node:util';
 import { plantFault, searchFaults } from './faults.js';
 
-/** A tie needs two markets with bids. community/test/consoleTies.test.ts runs these. */
+/** A tie needs two markets with bids. community/test/consoleTies.long.test.ts runs these. */
 const TESTED_ELSEWHERE = [
   'alarms_finding',
   'ties_flow',

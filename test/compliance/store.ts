@@ -1,4 +1,4 @@
-// What every store backend must do. Run on LevelDB and on memory by node/test/store.test.ts.
+// What every store backend must do. Run on LevelDB and on memory by node/test/store.gate.test.ts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as fc from 'fast-check';

@@ -1,5 +1,5 @@
 // What every transport must do. Run on libp2p over loopback and on memory by
-// node/test/transport.test.ts. Waits for conditions, never for times.
+// node/test/transport.long.test.ts. Waits for conditions, never for times.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toHex, utf8ToBytes } from '../../core/src/bytes.js';

@@ -1,4 +1,7 @@
 // The short form of the back office's model-based test (test/books).
+// The gate runs: /^each fault/
+// The gate runs: /^three years from seed/
+// The gate runs: /^a lost order/
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { test } from 'node:test';

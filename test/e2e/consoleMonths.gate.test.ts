@@ -84,7 +84,7 @@ const sumCents = (transfers: readonly files.Transfer[], n: number): number =>
     .filter(({ iban }) => iban === files.createIban(n))
     .reduce((sum, { amount }) => sum + Math.round(Number(amount) * 100), 0);
 
-/** Each view must fit the window and pass axe. screens.test.ts checks the fit in German. */
+/** Each view must fit the window and pass axe. screens.long.test.ts checks the fit in German. */
 async function checkLooks(on: Page, hashes: readonly string[]): Promise<void> {
   for (const [language, width] of [
     ['zh', 390],
@@ -127,7 +127,7 @@ step('the first month: from the one-time link to invoices and a debit file', asy
   const port = String((smtp.server.address() as AddressInfo).port);
   await fillForm({ host: '127.0.0.1', port, from: 'office@example.org' });
 
-  // These months keep debits and payouts apart; consoleYear.test.ts nets them.
+  // These months keep debits and payouts apart; consoleYear.long.test.ts nets them.
   await page.getByLabel('Net invoices and self-billing notes').uncheck();
   await fillForm({});
   await see('One switch is off here.');

@@ -1,5 +1,7 @@
 // The short form of the drill: one community of each kind. The first has a second accident, which
 // comes after blocks have expired.
+// The gate runs: /^each fault/
+// The gate runs: /seed 0$/
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';

@@ -16,12 +16,12 @@ type Exceptions = readonly (readonly [pattern: RegExp, note: string])[];
 const RUN_ELSEWHERE: Exceptions = [
   [
     /^several-machines: busbar (keys new|genesis|status|why|invite|home join|admit)/,
-    'operate.test.ts',
+    'operate.long.test.ts',
   ],
-  [/^ties: /, 'ties.test.ts'],
+  [/^ties: /, 'ties.long.test.ts'],
   [
     /^(home|trading-by-hand): .*--dir my-net|^home: busbar home (join|start|status)/,
-    'pages.test.ts',
+    'pages.long.test.ts',
   ],
 ];
 

@@ -1,6 +1,6 @@
 // A real network of six processes, over JSON-RPC alone: agreement, refusals, proofs, the gate, and
 // one order to one settled trade, a home that joins. What happens when processes are killed:
-// kills.test.ts.
+// kills.long.test.ts.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

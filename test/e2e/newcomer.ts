@@ -1,5 +1,5 @@
 // Ten everyday tasks as somebody does them who has only the program's own help: type the obvious
-// word, follow its suggestion, and name no folder or key. firstStartSteps.test.ts runs them.
+// word, follow its suggestion, and name no folder or key. firstStartSteps.long.test.ts runs them.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdirSync, symlinkSync } from 'node:fs';

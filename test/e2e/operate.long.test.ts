@@ -20,7 +20,7 @@ const isAble =
   ['useradd', 'ip', 'nsenter', 'setpriv'].every((name) => can(name, '--help') || can(name, '-V')) &&
   can('unshare', '--mount', '--net', 'ip', 'link', 'add', 'hub', 'type', 'bridge');
 
-/** Blocks of commands of a section. The package is installed already (install.test.ts). */
+/** Blocks of commands of a section. The package is installed already (install.gate.test.ts). */
 function blocksOf(section: number): readonly string[] {
   const [, text = ''] = PAGE.split(`\n## ${section}. `);
   const [own = ''] = text.split('\n## ');

@@ -1,4 +1,4 @@
-// The member list of consoleYear.test.ts.
+// The member list of consoleYear.long.test.ts.
 //
 // Each day, each of five homes buys 1 kWh at noon and 1 kWh in the afternoon from the roof of
 // member 1. Member 4 has social prices, member 6 has no meter, and member 7 succeeds member 5.

@@ -1,5 +1,5 @@
 // Builds the image in Podman, from the release and from the sources, and runs six nodes with each.
-// test/e2e/podman.test.ts runs the default command and the add-on.
+// test/e2e/podman.long.test.ts runs the default command and the add-on.
 import assert from 'node:assert/strict';
 import { chownSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-// The views of which screens.test.ts takes pictures.
+// The views of which screens.long.test.ts takes pictures.
 import type { Page } from 'playwright-core';
 import type { Substitute, View } from './screen.js';
 

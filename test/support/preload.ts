@@ -10,7 +10,7 @@ const RELATIVE_MODULE = /^\.\.?\/.*\.js$/;
 
 /**
  * Nodes and homes trade CPU time for memory, and each change of such a flag makes V8 reject the
- * cached code of all later modules. node/test/heap.test.ts runs without this file.
+ * cached code of all later modules. node/test/heap.gate.test.ts runs without this file.
  */
 function keepDefaultHeap(): void {
   const v8 = process.getBuiltinModule('node:v8');

@@ -57,7 +57,7 @@ function listMissing(source: string, output: string): readonly string[] {
 const ROWS = readRows();
 const SOURCES = [...new Set(ROWS.map(({ source }) => source))];
 const isCommand = (source: string): boolean => source.startsWith('busbar ');
-const isTestFile = (source: string): boolean => /^[\w/-]+\.test\.ts$/.test(source);
+const isTestFile = (source: string): boolean => /^[\w/.-]+\.test\.ts$/.test(source);
 
 test('the table has all five papers in order, and every row names its evidence', () => {
   const sections = ROWS.map(({ section }) => section);

@@ -46,11 +46,11 @@ test('a test that runs the program is added for its own package and the command 
 
 test('catalogues, profiles, pages and the native module select the tests that use them', () => {
   for (const [changed, path] of [
-    ['messages/catalogues/de.toml', 'community/test/invoicePdf.test.ts'],
+    ['messages/catalogues/de.toml', 'community/test/invoicePdf.gate.test.ts'],
     ['formats/profiles/meters/new.toml', 'formats/test/profiles.test.ts'],
-    ['web/src/kit/style.css', 'test/e2e/desk.test.ts'],
-    ['node/native/src/lib.rs', 'node/test/native.test.ts'],
-    ['tools/codecs/reader.ts', 'state/test/codecs.test.ts'],
+    ['web/src/kit/style.css', 'test/e2e/desk.long.test.ts'],
+    ['node/native/src/lib.rs', 'node/test/native.gate.test.ts'],
+    ['tools/codecs/reader.ts', 'state/test/codecs.gate.test.ts'],
   ] as const) {
     const { added } = selectAffected('.', [path, 'core/test/merkle.test.ts'], [changed]);
     assert.deepEqual([...added], [[path, `uses ${changed}`]]);

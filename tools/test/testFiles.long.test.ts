@@ -7,7 +7,6 @@ import { after, test } from 'node:test';
 import { runTestFiles, runTool } from '../testFiles.js';
 import { needsOwnProcess } from '../testIsolation.js';
 import { summariseFailures } from '../testOutcome.js';
-import type { Times } from '../testTimes.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'busbar-runner-'));
 after(() => rmSync(dir, { recursive: true }));
@@ -32,17 +31,15 @@ async function run(texts: Readonly<Record<string, string>>, options: Options = {
   const { stage = 'unit', atOnce = 1, silenceMs = 60_000 } = options;
   const files = Object.entries(texts).map(([name, text]) => writeTestFile(name, text));
   const lines: string[] = [];
-  const times: Times[] = [];
   const print = (line: string): number => lines.push(line);
   const { passed, failed, skips, failures } = await runTestFiles(
     files.map((file) => ({ stage, file, patterns: options.patterns })),
-    { atOnce, silenceMs, print, onEnd: (_, measured) => times.push(measured) },
+    { atOnce, silenceMs, print },
   );
   const select = (start: string): string[] => lines.filter((line) => line.startsWith(start));
   return {
     count: { passed, failed, skipped: skips.length },
     skips,
-    times,
     failures,
     failedFiles: [...new Set(failures.map((report) => /\w+(?=\.mjs)/.exec(report)?.[0]))].sort(),
     told: select('==').join('\n'),
@@ -72,8 +69,8 @@ for (const stage of ['unit', 'e2e'] as const) {
     const { count, failedFiles, told } = await run(texts, { stage });
     assert.deepEqual(count, { passed: 4, failed: 3, skipped: 1 });
     assert.deepEqual(failedFiles, ['bad', 'empty', 'status']);
-    assert.match(told, /^== \[\d\/4\] \S+good\.mjs: [\d.]+ s, CPU [\d.]+ s$/m);
-    assert.match(told, /^== \[\d\/4\] \S+bad\.mjs: [\d.]+ s, CPU [\d.]+ s, FAILED$/m);
+    assert.match(told, /^== \[\d\/4\] \S+good\.mjs: [\d.]+ s$/m);
+    assert.match(told, /^== \[\d\/4\] \S+bad\.mjs: [\d.]+ s, FAILED$/m);
     assert.deepEqual((await run({})).count, { passed: 0, failed: 1, skipped: 0 });
   });
 
@@ -160,24 +157,6 @@ test('a file that locks up fails, even if a second try would pass', async () => 
   assert.deepEqual(failedFiles, ['leaks', 'once']);
   for (const report of failures) assert.match(report, /it stopped printing/);
 });
-
-for (const stage of ['unit', 'e2e'] as const)
-  test(`${stage}: the CPU time of a file includes its children, and no other file`, {
-    skip: process.platform !== 'linux' && 'only Linux reports the CPU time of children',
-  }, async () => {
-    const burn = 'while (process.cpuUsage().user + process.cpuUsage().system < 2e6);';
-    const { times } = await run(
-      {
-        parent: `import { execFileSync } from 'node:child_process';
-          test('a', () => void execFileSync(process.execPath, ['-e', '${burn}']));`,
-        waits: `test('a', () => new Promise((done) => setTimeout(done, 300)));`,
-      },
-      { stage },
-    );
-    const [parent, waits] = times;
-    assert.ok(parent && parent.cpuSeconds >= 1.9, JSON.stringify(times));
-    assert.ok(waits && waits.cpuSeconds < 1.9 && waits.wallSeconds >= 0.29, JSON.stringify(times));
-  });
 
 test('a failure is reported with its test, assertion and stack, in bounded length', async () => {
   const { failures } = await run({

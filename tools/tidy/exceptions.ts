@@ -17,7 +17,11 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('bare error', 'node/src/net/libp2p/noiseLengths.ts', 'the kind that Noise catches'),
   exception('default export', 'tools/testReporter.ts', 'node:test loads a reporter by it'),
   exception('unseeded', 'test/property.ts', 'it passes the seeds'),
-  exception('unseeded', 'state/test/model.test.ts', 'one counterexample, by its seed and path'),
+  exception(
+    'unseeded',
+    'state/test/model.gate.test.ts',
+    'one counterexample, by its seed and path',
+  ),
   exception('number', 'core/src/ed25519.ts', 'bytes of the group order, once at start'),
   exception('number', 'light/src/event.ts', 'places in a list, bounded by its count'),
   exception('number', 'light/src/history.ts', 'places in the header history, below 2^53'),

@@ -1,4 +1,5 @@
 // A few seeds of the randomised test of the households' audit. main.ts runs more.
+// The gate runs: /the histories of seed/
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SECOND_SEED } from '../../../test/seed.js';

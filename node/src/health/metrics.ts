@@ -1,6 +1,6 @@
 // Metrics of a node: one table, from which the registry and docs/reference/metrics.md are made.
 // Names carry their unit. A new metric is a new row here, and something that feeds it:
-// node/test/metrics.test.ts has a network in which each of them moves.
+// node/test/metrics.long.test.ts has a network in which each of them moves.
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { present } from '../../../core/src/assert.js';
 

@@ -1,4 +1,4 @@
-// account_trades where energy is shared. sdk/test/node.test.ts has the markets with orders.
+// account_trades where energy is shared. sdk/test/node.long.test.ts has the markets with orders.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PeriodIndex } from '../../../core/src/amount.js';

@@ -51,7 +51,7 @@ export class ExcessCheck implements Check {
         this.#newest.set(home, { ...old, [line.kind]: line.fields });
       }
       for (const [home, old] of before) {
-        // A gap correction is billed at mean prices; longGaps.test.ts checks its excess.
+        // A gap correction is billed at mean prices; longGaps.long.test.ts checks its excess.
         if (lines.some((one) => one.kind === 'gapCorrection' && printHome(one) === home)) continue;
         const [market, ...others] = periods.get(home) ?? [];
         if (others.length === 0) this.#compare(market, old, this.#newest.get(home) ?? {});

@@ -1,5 +1,6 @@
 // The randomised test of the whole state machine, with as many seeds as CI has time for. main.ts
 // runs any others.
+// The gate runs: /history of seed/
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { NEWEST_VERSION } from '../../../core/src/rules.js';

@@ -1,5 +1,5 @@
 // A page that asks what its address says, and shows each answer with its seal; the rest of it is
-// that of the desk. For belief.test.ts.
+// that of the desk. For belief.long.test.ts.
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { MethodName, ParamsOf } from '../../../rpc/src/client/typedClient.js';

@@ -18,7 +18,7 @@ const CLEAR = 'market/src/call/clear.js';
 const QUEUE = 'market/src/call/queue.js';
 const TWO_SLOTS = 'node/src/signer/twoSlots.js';
 const AUCTION = ['market/test/clear-properties', 'market/test/clear', 'lab/test/call'];
-const MONEY = ['state/test/day', 'test/naive/model', 'state/test/model'];
+const MONEY = ['state/test/day', 'test/naive/model', 'state/test/model.gate'];
 
 const IN_CONSENSUS: readonly CodeBug[] = [
   {
@@ -49,7 +49,7 @@ const IN_CONSENSUS: readonly CodeBug[] = [
     breaks: 'consensus 3.5b: the sign-state names no lock that is gone',
     file: 'node/src/signer/lockFile.js',
     edits: [[' || this.#newest?.height !== height', '']],
-    checks: ['node/test/signer'],
+    checks: ['node/test/signer.gate'],
   },
   {
     name: 'turns-missed-for-ever',
@@ -198,7 +198,7 @@ const IN_AUCTION: readonly CodeBug[] = [
     breaks: 'market-reputation 1.9: a line carries no more towards the grid than away from it',
     file: 'market/src/grid/flow.js',
     edits: [['magnitude(after) <= capacityWh', 'after <= capacityWh']],
-    checks: ['state/test/lineCases'],
+    checks: ['state/test/lineCases.gate'],
   },
   {
     name: 'earlier-rounds-forgotten',
@@ -206,7 +206,7 @@ const IN_AUCTION: readonly CodeBug[] = [
     breaks: 'market-reputation 1.9: contracts of earlier bidding rounds stay on the lines',
     file: 'state/src/markets/reputation/network.js',
     edits: [["['PROPOSED', 'ACTIVE']", "['PROPOSED']"]],
-    checks: ['state/test/reputationLines', 'state/test/lineCases'],
+    checks: ['state/test/reputationLines.gate', 'state/test/lineCases.gate'],
   },
 ];
 
@@ -217,7 +217,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     breaks: 'reliability D13: a block is synced before it is shown',
     file: 'node/src/store/level.js',
     edits: [['await batch.write({ sync });', 'await batch.write({ sync: false });']],
-    checks: ['node/test/powerCut'],
+    checks: ['node/test/powerCut.gate'],
   },
   {
     name: 'names-not-synced',
@@ -225,7 +225,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     breaks: 'reliability D15: names of new files are durable too',
     file: 'node/src/store/level.js',
     edits: [['if (sync)\n                    names.sync();', '']],
-    checks: ['node/test/powerCut'],
+    checks: ['node/test/powerCut.gate'],
   },
   {
     name: 'checksum-not-looked-at',
@@ -233,7 +233,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     breaks: 'reliability D14: a damaged record is never an answer',
     file: 'node/src/store/envelope.js',
     edits: [['good = equalBytes(checksum, value.subarray(end));', '']],
-    checks: ['node/test/store'],
+    checks: ['node/test/store.gate'],
   },
   {
     name: 'writes-after-a-failure',
@@ -241,7 +241,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     breaks: 'reliability D16: the first write that fails is the last',
     file: 'node/src/store/store.js',
     edits: [['this.#broken = true;', '']],
-    checks: ['node/test/store'],
+    checks: ['node/test/store.gate'],
   },
   {
     name: 'hole-is-an-answer',
@@ -249,7 +249,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     breaks: 'reliability D14: a block that has to be there is damage where it is not',
     file: 'node/src/store/store.js',
     edits: [['if (found === undefined && isStored === true)', 'if (false)']],
-    checks: ['node/test/store', 'node/test/storeWatch'],
+    checks: ['node/test/store.gate', 'node/test/storeWatch'],
   },
   {
     name: 'newest-slot-overwritten',
@@ -257,7 +257,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     breaks: 'reliability D11: a torn write costs only what nothing relied on',
     file: TWO_SLOTS,
     edits: [['kept !== this.#slots[i]', 'kept === this.#slots[i]']],
-    checks: ['node/test/signer'],
+    checks: ['node/test/signer.gate'],
   },
   {
     name: 'sign-state-not-synced',
@@ -265,7 +265,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     breaks: 'consensus 6.1: the sign-state is on the disk before a signature leaves',
     file: TWO_SLOTS,
     edits: [['this.#device.sync();', '']],
-    checks: ['node/test/signer', 'node/test/powerCut'],
+    checks: ['node/test/signer.gate', 'node/test/powerCut.gate'],
   },
   {
     name: 'precommit-of-lock-forgotten',
@@ -281,7 +281,7 @@ const IN_STORAGE: readonly CodeBug[] = [
     breaks: 'consensus 6.1: one place, one signature',
     file: 'node/src/signer/signState.js',
     edits: [['comparePlaces(entry, this.#last) <= 0', 'comparePlaces(entry, this.#last) < 0']],
-    checks: ['node/test/signer'],
+    checks: ['node/test/signer.gate'],
   },
 ];
 

@@ -1,8 +1,8 @@
 // Bugs in the layout `sheets`, each of which would let two nodes differ (decision 0049).
 import type { CodeBug } from './code.js';
 
-const FORKS = 'node/test/sheetForks';
-const STORED = 'node/test/sheets';
+const FORKS = 'node/test/sheetForks.gate';
+const STORED = 'node/test/sheets.gate';
 
 type SheetBug = Pick<CodeBug, 'name' | 'breaks' | 'file' | 'edits'> & { readonly check?: string };
 
