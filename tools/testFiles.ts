@@ -142,9 +142,8 @@ class Pool {
     this.outcomes.push(outcome);
     const name = task.tool === undefined ? task.file : formatCommand(task.tool);
     const verdict = outcome.failed > 0 ? ', FAILED' : '';
-    this.#run.print(
-      `== [${this.outcomes.length}/${this.#tasks.length}] ${name}: ${formatSecondsSince(startMs)}${verdict}`,
-    );
+    const count = `${this.outcomes.length}/${this.#tasks.length}`;
+    this.#run.print(`== [${count}] ${name}: ${formatSecondsSince(startMs)}${verdict}`);
   }
 }
 

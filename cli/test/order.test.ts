@@ -1,5 +1,5 @@
-// `busbar order` in an open book, and where more is sealed than in a call market (node.long.test.ts):
-// side and energy too, and by bidding round.
+// `busbar order` in an open book, and where more is sealed than in a call market
+// (node.long.test.ts): side and energy too, and by bidding round.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { testGenesis } from '../../state/test/harness.js';

@@ -1,5 +1,6 @@
 // A conversation with the grid operator about a newcomer's point, which ends before it has a value
-// and so must leave the books as they are. `community/test/edaRandom.gate.test.ts` varies its answers.
+// and so must leave the books as they are. `community/test/edaRandom.gate.test.ts` varies its
+// answers.
 import assert from 'node:assert/strict';
 import { listPoints } from '../../community/src/register/points.js';
 import { startEda } from '../../community/test/edaMailbox.js';
