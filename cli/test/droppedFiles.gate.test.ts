@@ -24,7 +24,6 @@ import { locateProfiles } from '../../formats/src/table/profiles.js';
 import { LANGUAGES } from '../../messages/generated/languages.js';
 import { createCommunity, formatExport } from './importCommunity.js';
 import { searchFiles } from './registerFolder.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 
 const [A, B] = ['AT0099990000000000000000000000001', 'AT0099990000000000000000000000002'];
 
@@ -184,16 +183,6 @@ test('a guess is stored only if it is accepted for that file, and then passes th
     listSources(register).map((one) => findSourceFault(register, one)),
     [undefined],
   );
-});
-
-test('a script of release 0.8.0 meets no new question until its community asks for them', (t) => {
-  const { register, importText, sumWh } = createCommunity(t);
-  const text = formatExport('Von;Verbrauch (kWh);Garage kWh', '0,5;0,25');
-  const options = { point: 'P1', columns: new Map([['load', 'Verbrauch (kWh)'] as const]) };
-  assert.equal(importText(text, options).questioned[0]?.questions[0]?.kind, 'column');
-  changeSettings(register, { asksWhenUnsure: false });
-  assert.deepEqual(importText(text, options).questioned, []);
-  assert.deepEqual([sumWh('P1'), sumWh('P1', 'generation')], [2000, 0]);
 });
 
 test('MSCONS codes may end in *255, and an import that left them out passes the audit', (t) => {

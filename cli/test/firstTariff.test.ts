@@ -12,7 +12,6 @@ import { sealDocuments } from '../../community/src/billing/seals.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
 import { releaseHeld } from '../../community/src/invoices/held.js';
 import { publishTariff } from '../../community/src/sharing/publishPrices.js';
-import { setUpSharing } from '../../community/src/sharing/setUp.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { SharingCommunity } from './sharingCommunity.js';
 
@@ -30,7 +29,6 @@ async function start(t: TestContext) {
   t.after(() => community.stop());
   const { register, actor, node } = community;
   const office = { register, client: actor.client, openCentre: async () => actor };
-  await setUpSharing(register, actor.client, { closedDays: 'correct' });
   const days = countFrom(parseDay('2025-04-01'), 5).map(formatDay);
   community.import(
     ...['1C', '2G'].flatMap((point) => days.map((day) => ({ day, point, kwh: { 12: '10' } }))),

@@ -5,7 +5,6 @@ import { sumOf } from '../../core/src/amount.js';
 import { type ImportOptions, importData } from '../../community/src/importing/importData.js';
 import { addMember } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 import { listSources } from '../../community/src/register/sources.js';
 import { listValueDays, readDayValues } from '../../community/src/register/values.js';
 import { findSourceFault } from '../../community/src/sharing/auditSources.js';
@@ -55,11 +54,13 @@ export function typeLines(t: TestContext, ...lines: string[]): string[] {
 /** Each point has both directions and a member of its own. `isAsking` is the default of `setup`. */
 export function createCommunity(
   t: TestContext,
-  { points = ['P1', 'P2'], isAsking = true, nowMs = NOW_MS } = {},
+  {
+    points = ['P1', 'P2'],
+    nowMs = NOW_MS,
+  }: { points?: string[]; nowMs?: number; isAsking?: boolean } = {},
 ) {
   const folder = createRegisterFolder(t, () => nowMs);
   const { register, write } = folder;
-  changeSettings(register, { asksBeforeImport: isAsking, asksWhenUnsure: isAsking });
   for (const [i, id] of points.entries()) {
     const member = addMember(register, { name: `Member ${i + 1}` }).id;
     for (const direction of ['consumption', 'generation'] as const)

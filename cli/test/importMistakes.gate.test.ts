@@ -12,7 +12,6 @@ import { eraseMember } from '../../community/src/office/erase.js';
 import { addMember, findMember } from '../../community/src/register/members.js';
 import { listSources } from '../../community/src/register/sources.js';
 import { listSavedProfiles } from '../../community/src/importing/savedProfiles.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 import { FolderWatcher } from '../../community/src/inbox/watchFolder.js';
 import { withdrawImports } from '../../community/src/sharing/withdrawImports.js';
 import type { Mapping } from '../../formats/src/portal/mapping.js';
@@ -109,7 +108,6 @@ test('another reading leaves no billed value without a replacement', async (t) =
   register.rehearse(() => {
     assert.match(read(a, { stamps: 'end' }).files[0]?.notes.join() ?? '', /counts them as 0/);
   });
-  changeSettings(register, { asksBeforeImport: true });
   assert.equal(read(a, { stamps: 'end' }).refused[0]?.code, 'CONFLICT');
   register.rehearse(() => assert.equal(read(a, { unit: 'Wh', accept: ['jump'] }).files.length, 1));
   const zeros = read(writeDay(0), { point: 'flat' }).files[0]?.source ?? 0;

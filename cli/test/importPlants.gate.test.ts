@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importData } from '../../community/src/importing/importData.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 import { MAX_PLANT_KW } from '../../core/src/limits.js';
 import { readData } from '../../formats/src/intervals/folder.js';
 import { createCommunity } from './importCommunity.js';
@@ -49,7 +48,6 @@ test('readings, a spike, an unknown unit and more than the limit do not pass as 
 test('a month at the limit is billed, verified and audited', async (t) => {
   const community = await SharingCommunity.start({ members: [['A'], ['BG']] });
   t.after(() => community.stop());
-  changeSettings(community.register, { asksWhenUnsure: true });
   for (const [point, title] of Object.entries({ A: 'load kW', BG: 'generation kW' })) {
     const file = community.write(formatHours(title, () => MAX_PLANT_KW, 31));
     assert.deepEqual(importData(community.register, [file], { ...ACCEPTED, point }).refused, []);

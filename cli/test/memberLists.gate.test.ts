@@ -11,7 +11,6 @@ import { FIELDS } from '../../community/src/register/memberFields.js';
 import { readMemberList } from '../../community/src/importing/memberList.js';
 import { listMembers, NO_DETAILS } from '../../community/src/register/members.js';
 import { listPoints } from '../../community/src/register/points.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 import { listMemberProfiles } from '../../formats/src/members/profile.js';
 import { locateProfiles } from '../../formats/src/table/profiles.js';
 import { assertProperty } from '../../test/property.js';
@@ -146,7 +145,6 @@ test('text that is no point number is a warning, which stops where setup says so
   const { warnings, imported } = await load(both);
   assert.match(warnings.join(), /^line 2: "folgt" does not look .*line 3: .* has 31 characters/);
   assert.equal(imported, true);
-  changeSettings(register, { asksBeforeImport: true });
   writeCommunity(register, { country: 'AT' });
   assert.equal((await load(head)).imported, false);
   assert.equal((await load(head, '--yes')).imported, true);
@@ -161,7 +159,6 @@ test('confirmed columns are remembered for the same titles, and can be changed',
   await load(text, '--column', 'Wer=name', '--yes');
   await load(text, '--column', 'Wer=name', '--yes', '--remember', '--dry-run');
   assert.deepEqual(listSavedMappings(register), []);
-  changeSettings(register, { asksBeforeImport: true });
   await load(text, '--column', 'Wer=name', '--yes');
   const next = await load('Notiz;Wer;Ort;Ort\ny;Member 2;Graz;Linz\n');
   assert.deepEqual([next.remembered, next.imported, next.notes.length], [true, true, 2]);
@@ -172,7 +169,6 @@ test('confirmed columns are remembered for the same titles, and can be changed',
     ['Graz', 'Graz', 'Linz', 'Linz'],
   );
   await load('Kunde\nMember 5\n', '--column', 'Kunde=name');
-  changeSettings(register, { asksBeforeImport: false });
   await load('Person\nMember 6\n', '--column', 'Person=name', '--remember');
   for (const title of ['Kunde', 'Person']) assert.ok((await load(`${title}\nMember 7\n`)).imported);
 });

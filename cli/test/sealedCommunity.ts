@@ -10,7 +10,6 @@ import { sealDocuments } from '../../community/src/billing/seals.js';
 import { type PdfObject, readObjects } from '../../community/src/invoicePdf/objects.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
 import { writeCommunity, writeLogo } from '../../community/src/register/community.js';
-import { setUpSharing } from '../../community/src/sharing/setUp.js';
 import { COMMUNITY, createLogo } from '../../community/test/printables.js';
 import * as verifyCommand from '../src/commands/verify.js';
 import { type Ran, runCommand } from './run.js';
@@ -33,8 +32,7 @@ export class SealedCommunity {
     const community = new SealedCommunity(
       await SharingCommunity.start({ members, tariff: TARIFF, currency: 'EUR' }),
     );
-    const { register, actor } = community.base;
-    await setUpSharing(register, actor.client, { closedDays: 'correct' });
+    const { register } = community.base;
     const { address, country, vatId, iban } = COMMUNITY;
     writeCommunity(register, { address, country, vatId, iban, language, footer: 'Thank you.' });
     writeLogo(register, PNG.sync.write(createLogo()));

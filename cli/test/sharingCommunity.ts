@@ -63,8 +63,7 @@ export function formatRows(rows: readonly DayRows[], intervalMs: number): string
   return `ts,point,direction,kwh,quality,version,quantity,minutes\n${lines.join('\n')}\n`;
 }
 
-export interface CommunityOptions
-  extends Pick<SetUp, 'fallbackKey' | 'onDifference' | 'roundFrom'> {
+export interface CommunityOptions extends Pick<SetUp, 'fallbackKey'> {
   /** The points of each member. */
   readonly members: readonly (readonly (string | (Partial<NewPoint> & { id: string }))[])[];
   readonly key?: string;
@@ -111,13 +110,10 @@ export class SharingCommunity {
     const actor = await openActor({ dir: node.dir, key: node.file('centre.json') });
     const community = new SharingCommunity(node, actor, intervalMs, genesis);
     const { register } = community;
-    const { fallbackKey, onDifference, roundFrom } = options;
     await setUpSharing(register, actor.client, {
       zone: ZONE,
-      key,
-      fallbackKey,
-      onDifference,
-      roundFrom,
+      key: key ?? 'dynamic',
+      fallbackKey: options.fallbackKey ?? 'none',
     });
     register.transact(() => {
       for (const [i, points] of members.entries()) {

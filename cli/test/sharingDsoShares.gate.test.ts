@@ -15,7 +15,7 @@ import {
 
 const [DAY_1, DAY_2, DAY_3] = ['2025-04-01', '2025-04-02', '2025-04-03'];
 const STREET = [['roofG'], ['flatC'], ['shopC']];
-const LIKE_SETUP = { key: 'as-delivered', fallbackKey: 'dynamic', onDifference: 'stop' };
+const LIKE_SETUP = { key: 'as-delivered', fallbackKey: 'dynamic' };
 
 async function start(t: TestContext, options: Partial<CommunityOptions>) {
   const community = await SharingCommunity.start({ members: STREET, ...options });
@@ -40,7 +40,7 @@ for (const key of ['dynamic', 'static', 'priority'])
   test(`year-dso-shares-ignored: under ${key}, a close stops at a difference`, async (t) => {
     const consumers = ['flatC', 'shopC'].map((id) => [{ id, fractionPpm: 500_000n }]);
     const members = [['roofG'], ...consumers];
-    const community = await start(t, { members, key, onDifference: 'stop' });
+    const community = await start(t, { members, key });
     const { node } = community;
     community.import(...createMetered(DAY_1), ...createRows(DAY_1, 'shared', '10', '6', '4'));
     const close = ['sharing', 'close', '--to', DAY_1, '--key', node.file('centre.json')];

@@ -60,7 +60,7 @@ const createFile = (values: Day, version?: string): DayRows[] => [
 
 async function closeTwoDays(t: TestContext, key: string, rows = createFile(BILLED)) {
   const members = POINTS.map((id, i) => [{ id, rank: i }]);
-  const community = await SharingCommunity.start({ members, key, onDifference: 'stop' });
+  const community = await SharingCommunity.start({ members, key });
   t.after(() => community.stop());
   community.import(...rows);
   await community.close(DAY_2);

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { formatNotice } from '../../bills/src/sharing/notices.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 import { createWorkbook } from '../../lab/test/workbooks.js';
 import { submitTx } from '../../operator/src/signing/submit.js';
 import * as market from '../src/commands/market.js';
@@ -36,7 +35,7 @@ async function start(t: TestContext, more: { readonly format?: number } = {}) {
 }
 
 test('a preview publishes nothing, and doubts stop it only under the setting', async (t) => {
-  const { community, node, index } = await start(t);
+  const { node, index } = await start(t);
   const prices = ['market', 'prices', '--dir', node.dir];
   assert.match((await runCommand([market], prices)).out, /CHF per shared kWh.* 1 x spot \+ 0 /s);
   const { markets } = JSON.parse((await runCommand([market], [...prices, '--json'])).out);
@@ -61,8 +60,6 @@ test('a preview publishes nothing, and doubts stop it only under the setting', a
     const { doubts } = warned.preview as { doubts: string[] };
     assert.deepEqual([warned.published, doubts.length], [24, 1], title);
   }
-  const { register } = community;
-  register.transact(() => changeSettings(register, { asksBeforeImport: true }));
   for (const [title, price] of doubtful)
     assert.equal(await node.refused(...index(title, [price], 'stopped'), '--yes'), 'CHECK_FAILED');
   const high = index('CHF/kWh', ['8.5'], 'high');

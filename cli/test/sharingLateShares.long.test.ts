@@ -15,7 +15,7 @@ import {
 
 const [DAY_1, DAY_2, DAY_3, DAY_4] = ['2025-04-01', '2025-04-02', '2025-04-03', '2025-04-04'];
 const POINTS = ['roofG', 'flatC', 'shopC'];
-const LIKE_SETUP = { key: 'as-delivered', fallbackKey: 'dynamic', onDifference: 'stop' };
+const LIKE_SETUP = { key: 'as-delivered', fallbackKey: 'dynamic' };
 const ACCEPT = { allowDifferences: true };
 
 /** The kWh of roof, flat and shop at noon. Points beyond the list get no row. */
@@ -112,7 +112,7 @@ test('late shares that do not add up stop a close as they do on an open day', as
 
 for (const key of ['dynamic', 'static', 'priority'])
   test(`under ${key}, a late difference stops closes until it is accepted`, async (t) => {
-    const community = await closeFirstDay(t, { key, onDifference: 'stop' });
+    const community = await closeFirstDay(t, { key });
     community.import(...createShares(6, '10', '6', '4'));
     await community.close(DAY_2, { dryRun: true, ...ACCEPT });
     const refusal = await readRefusal(community, DAY_2);
@@ -127,7 +127,7 @@ for (const key of ['dynamic', 'static', 'priority'])
   });
 
 test('a difference accepted on an open day returns only if the billed share changes', async (t) => {
-  const community = await closeFirstDay(t, { onDifference: 'stop' });
+  const community = await closeFirstDay(t, {});
   const createDay = (month: number, ...metered: readonly string[]): DayRows[] =>
     [
       ...createRows(DAY_2, 'metered', ...metered),

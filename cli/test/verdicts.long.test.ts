@@ -26,9 +26,7 @@ import { listDocuments } from '../../community/src/invoices/documents.js';
 import { listOwnInvoices } from '../../community/src/memberPage/invoices.js';
 import { writeCommunity } from '../../community/src/register/community.js';
 import { findMember } from '../../community/src/register/members.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 import { publishTariff } from '../../community/src/sharing/publishPrices.js';
-import { setUpSharing } from '../../community/src/sharing/setUp.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
 import type { Call } from '../../web/src/member/check/chain.js';
@@ -63,8 +61,6 @@ const { register, actor, node } = community;
 const office = { register, client: actor.client, openCentre: async () => actor };
 const known = knownGenesis(node.view.genesis, BigInt(Date.parse('2026-01-01')));
 const genesis = community.write(JSON.stringify(community.genesis), 'json');
-await setUpSharing(register, actor.client, { closedDays: 'correct' });
-changeSettings(register, { billsByMember: true });
 writeCommunity(register, { iban: IBAN });
 
 const moveTo = (day: string): unknown => node.view.block(BigInt(Date.parse(day)));
@@ -290,7 +286,6 @@ test('a chain of rules version 8 goes on billing, and keeps its verdicts', async
   t.after(() => older.stop());
   const { register, actor, node } = older;
   const office = { register, client: actor.client, openCentre: async () => actor };
-  changeSettings(register, { billsByMember: true });
   const route: Route = ROUTES.fees_save;
   await route.run(office as never, route.params.parse({ ...FEE, amount: '30' }));
   node.view.block(BigInt(Date.parse('2025-05-05')));

@@ -19,7 +19,6 @@ import { listEntries } from '../src/bank/entries.js';
 import { importStatement } from '../src/bank/importStatement.js';
 import { listImports } from '../src/bank/imports.js';
 import { withdrawImport } from '../src/bank/withdrawImport.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { matchWaitingEntries } from '../src/bank/match.js';
 import { countMissingOrders, markOrder, searchOrders } from '../src/bank/orderMarks.js';
 import { listOwnIbans } from '../src/bank/ownAccounts.js';
@@ -440,7 +439,6 @@ for (const { seed, count } of listRuns(24))
       const again = files.filter(() => random.chance(0.3));
       const { register } = books;
       const label = `run ${run}`;
-      register.transact(() => changeSettings(register, { asksWhenUnsure: run % 2 === 0 }));
       const [queue, imported] = [random.shuffle([...files, ...again]), new Map<number, string>()];
       for (const file of queue) {
         books.books.readFile(file, {});

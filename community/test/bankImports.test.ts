@@ -11,15 +11,13 @@ import { listUnmatched } from '../src/bank/suggestions.js';
 import { withdrawImport } from '../src/bank/withdrawImport.js';
 import { memberAccount } from '../src/ledger/accounts.js';
 import { readBalance } from '../src/ledger/balances.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { BankAccount, createIban } from './bankAccount.js';
 import { findRepeats } from '../src/bank/pairRepeats.js';
 import { createTransaction } from '../../formats/src/bank/transaction.js';
 
-function openBooks(t: TestContext, asksWhenUnsure: boolean) {
+function openBooks(t: TestContext, _: boolean) {
   const books = new BankAccount(t);
   const { register, homes } = books;
-  register.transact(() => changeSettings(register, { asksWhenUnsure }));
   return {
     books,
     register,

@@ -78,7 +78,6 @@ test('the return of a larger payment is not taken for that of a debit, with a ch
 function orderJointly(t: TestContext) {
   const books = new BankAccount(t);
   const { register } = books;
-  changeSettings(register, { billsByMember: true });
   const { member } = books.bill(1, 3000n);
   addDocument(register, member, { number: '2-0001', cents: 2000n });
   const { date } = createDebitFile(register);

@@ -11,7 +11,6 @@ import { listImports } from '../src/bank/imports.js';
 import { acceptGap } from '../src/bank/postEntries.js';
 import { listUnmatched } from '../src/bank/suggestions.js';
 import { withdrawImport } from '../src/bank/withdrawImport.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { BankAccount, createIban } from './bankAccount.js';
 import { MockBank } from './mockBank.js';
 import { COMMUNITY } from './printables.js';
@@ -19,10 +18,7 @@ import { COMMUNITY } from './printables.js';
 function openBooks(t: TestContext, checksTables = true) {
   const books = new BankAccount(t);
   const { register } = books;
-  const turn = (isOn: boolean): void =>
-    void register.transact(() =>
-      changeSettings(register, { checksTables: isOn, asksWhenUnsure: true }),
-    );
+  const turn = (_: boolean): void => undefined;
   turn(checksTables);
   const readBalance = (): AccountBalance => listAccountBalances(register)[0] ?? assert.fail();
   return {

@@ -36,7 +36,6 @@ import { sealDocuments } from '../src/billing/seals.js';
 import { summariseBank } from '../src/bank/summary.js';
 import { verifyPdf } from '../src/invoicePdf/redraw.js';
 import { readSharingCoverage } from '../src/memberData/sharingEnergy.js';
-import { setUpSharing } from '../src/sharing/setUp.js';
 
 const writeTariff = (buy: string, sell: string) =>
   `from = 2025-01-01\nvat = "20"\n[[group]]\nname = "standard"\nbuy = "${buy}"\nsell = "${sell}"\n`;
@@ -69,8 +68,6 @@ async function start(t: TestContext, hasFee = true) {
     const route: Route = ROUTES[name];
     await route.run(office as never, route.params.parse(params));
   };
-  await call('billing_setSchedule', { billsByMember: true });
-  await setUpSharing(register, office.client, { closedDays: 'correct' });
   writeCommunity(register, { creditorId: 'DE98ZZZ09999999999' });
   for (let id = 1; id <= MEMBERS.length; id++) {
     const mandate = [3, 10].includes(id) ? {} : { mandate: `M-${id}`, mandateDate: '2025-01-01' };

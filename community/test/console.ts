@@ -86,6 +86,13 @@ export class TestConsole {
     this.token = ((await response.json()) as { token: string }).token;
   }
 
+  /** Encrypts the backups under a new recovery code, which it returns, and moves them. */
+  async moveBackups(folder: string): Promise<string> {
+    const { code } = await this.call('recovery_newCode', {});
+    await this.call('backups_setFolder', { folder, code });
+    return code;
+  }
+
   /** Stops the node and keeps its folder. */
   async halt(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     const node = this.#node;

@@ -14,7 +14,6 @@ import { SCOPES, type Scope } from '../src/access/scopes.js';
 import type { FileLink, JsonResult, Route } from '../src/console/route.js';
 import { type ResultOf, ROUTES, type RouteName } from '../src/console/routeTable.js';
 import * as limits from '../src/console/server/limits.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { OPERATOR, startTestConsole, type TestConsole } from './console.js';
 import * as files from './monthFiles.js';
 
@@ -211,9 +210,7 @@ test('values are plain JSON, and an error names its parameter', async () => {
   assert.deepEqual([error?.code, error?.data], [-32000, { code: 'NOT_FOUND' }]);
 });
 
-test('a script is asked before a close or an import, whatever the settings say', async () => {
-  const off = { asksBeforeClose: false, asksBeforeImport: false };
-  await site.useOffice(({ register }) => register.transact(() => changeSettings(register, off)));
+test('a script is asked before a close or an import', async () => {
   const to = `${files.YEAR}-04-03`;
   const atNight = files.formatReport(to, 1).replaceAll('0,000;', '2,000;');
   const listKinds = async (report: string, reading: object = {}) => {
@@ -242,7 +239,7 @@ test('a script is asked before a close or an import, whatever the settings say',
 });
 
 test('batches, notifications and malformed requests follow JSON-RPC 2.0', async () => {
-  const call = formatCall('bank_netting', {});
+  const call = formatCall('billing_schedule', {});
   const note = '{"jsonrpc":"2.0","method":"restore_dismiss"}';
   assert.equal((await post(note)).status, 204);
   const answers = (await (await post(`[${call},${note},1]`)).json()) as Answer[];
@@ -273,7 +270,7 @@ test('every route refuses strangers, members, sessions and tokens that have ende
     await makeToken(SCOPES, 'of renewed', await signUp('renewed')),
   ];
   const ended = [revoked, expired, ofRemoved, ofRenewed];
-  for (const token of ended) await succeed('bank_netting', {}, asToken(token));
+  for (const token of ended) await succeed('billing_schedule', {}, asToken(token));
   await site.call('tokens_revoke', { name: 'old' });
   await runSql("UPDATE api_tokens SET expiresMs = createdMs WHERE name = 'brief'");
   await site.call('settings_removeOperator', { name: 'removed' });

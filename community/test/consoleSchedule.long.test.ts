@@ -9,7 +9,6 @@ import type { Route } from '../src/console/route.js';
 import { ROUTES } from '../src/console/routeTable.js';
 import { listDocuments } from '../src/invoices/documents.js';
 import { recordRestore } from '../src/invoices/runTable.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { OPERATOR, startTestConsole, type TestConsole } from './console.js';
 import { formatMemberList, formatReport, YEAR } from './monthFiles.js';
 
@@ -71,7 +70,6 @@ test("a new community's command asks for a missing address, and is logged", asyn
   assert.deepEqual([unsent?.run, unsent?.count, (await listNumbers(1)).length], [1, 20, 25]);
 
   await site.useOffice(({ register }) => {
-    changeSettings(register, { asksBeforeClose: false });
     recordRestore(register);
   });
   await close('--to', `${YEAR}-06-03`);

@@ -42,7 +42,8 @@ import { expireBackups } from '../src/backups/expiry.js';
 import { formatStamp } from '../src/backups/rotation.js';
 
 const usb = join(root, 'usb');
-let site = await startTestConsole({ market: 'call', backups: usb, consensus: { minBlockMs: 50 } });
+let site = await startTestConsole({ market: 'call', consensus: { minBlockMs: 50 } });
+await site.moveBackups(usb);
 const original = site;
 after(async () => {
   await site.halt('SIGKILL');

@@ -125,9 +125,6 @@ test('a new code opens older points, as does the old until the new is typed back
   assert.deepEqual(findClosedLock(data), findClosedLock(join(site.dir, 'data')));
   writeFileSync(join(data, 'backup-key.json'), 'damaged');
   await assert.rejects(saveBackup(file, { config: join(data, '..', 'node.toml') }), /is damaged/);
-  await site.call('backups_setEncryption', {});
-  assert.equal((await readNames(usb)).length, 2);
-  await site.call('backups_setEncryption', { code });
 });
 
 test('a restore stops while its code finds no copy, and leaves a mount point empty', async () => {

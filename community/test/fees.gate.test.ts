@@ -28,7 +28,6 @@ import { eraseMember, listObstacles } from '../src/office/erase.js';
 import { recordFact } from '../src/register/memberFacts.js';
 import { addMember, findMember } from '../src/register/members.js';
 import { listMemberPoints, savePoint } from '../src/register/points.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { abandonRun } from '../src/sharing/abandon.js';
 import { closeRun } from '../src/sharing/close.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
@@ -243,7 +242,7 @@ test('a free line waits, is withdrawn, or is issued at once, and is erased', asy
 });
 
 test('year-closed-mistake: an unusual price is questioned, at the close once', async (t) => {
-  const { community, register, office, call, close, publish } = await start(t, FLAT_TARIFF);
+  const { community, office, call, close, publish } = await start(t, FLAT_TARIFF);
   await close('2025-04-29');
   const question = async (buy: unknown, sell = '0.10'): Promise<string> => {
     const tariff = { from: '2025-04-01', group: [{ name: 'standard', buy, sell }] };
@@ -262,7 +261,6 @@ test('year-closed-mistake: an unusual price is questioned, at the close once', a
   const listKinds = async (to: string) =>
     (await previewBilling(office, { to })).questions.map(({ kind }) => kind);
   assert.deepEqual(await listKinds('2025-04-30'), ['noAddress', 'price']);
-  register.transact(() => changeSettings(register, { asksBeforeClose: true }));
   const consent = { ...GAPS, allowNoAddress: true };
   await assert.rejects(community.close('2025-04-30', consent), /12\.00 CNY per kWh/);
   await community.close('2025-04-30', { ...consent, allowUnusualPrices: true });

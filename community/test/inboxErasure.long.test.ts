@@ -99,8 +99,7 @@ test('erased members stay erased, also after a restore', { skip: DOVECOT_SKIP },
   for (const text of Object.keys(NEEDLES))
     assert.ok(searchFiles(inbox, NEEDLES).join().includes(text), text);
 
-  for (const member of members.slice(2))
-    eraseMember(site.register, member, true, { skipsDelays: true });
+  for (const member of members.slice(2)) eraseMember(site.register, member, true);
   function assertErased(when: string): void {
     // The law keeps a billed member's invoices.
     const found = searchFiles(folder, NEEDLES).filter(

@@ -28,7 +28,6 @@ import { draftDocuments } from '../src/prepaid/documents.js';
 import { priceLine } from '../src/invoicePdf/v2/presentation.js';
 import { readCommunity } from '../src/register/community.js';
 import { listUnrecordedRuns, recordEarlierRuns } from '../src/prepaid/energySums.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { createReport } from '../src/reports/report.js';
 import { openActor } from '../../operator/src/signing/submit.js';
 import { amountsBy } from '../../core/src/totals.js';
@@ -227,7 +226,6 @@ test("a prepaid report has the documents' sums, also if read from the chain", as
 
 test('confirmation 10: a close waits a day, and its invoices say unconfirmed', async (t) => {
   const { run, register, office } = await start(t, { consensus: { checkpointMinutes: 60 } });
-  changeSettings(register, { awaitsConfirmation: true });
   const volunteer = (name: string) =>
     run.chain.tx(person(name), 'volunteer', { market: '', isWilling: true });
   run.now(...run.homes.map(volunteer));

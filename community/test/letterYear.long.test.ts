@@ -8,9 +8,7 @@ import { reissueDocuments } from '../src/billing/reissue.js';
 import { listDocuments } from '../src/invoices/documents.js';
 import { listNoticeRows } from '../src/mail/notices.js';
 import { writeCommunity } from '../src/register/community.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
-import { setUpSharing } from '../src/sharing/setUp.js';
 import { createIban } from './bankAccount.js';
 import { startCommunity } from './billedCommunity.js';
 import { openMailbox } from './mailbox.js';
@@ -41,8 +39,6 @@ test('each consumer gets one PDF a run, and the bank books the amount on it', as
     Object.assign(register, { now: () => Date.parse(`${date}T10:00Z`) });
     bank.today = date;
   };
-  changeSettings(register, { billsByMember: true });
-  await setUpSharing(register, office.client, { closedDays: 'correct' });
   writeCommunity(register, { creditorId: 'AT61ZZZ01234567890' });
   for (let id = 1; id <= MEMBERS.length; id++) {
     const mandate = { iban: createIban(id), mandate: `M-${id}`, mandateDate: '2025-01-01' };

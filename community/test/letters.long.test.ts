@@ -23,9 +23,7 @@ import { resendDocument } from '../src/mail/send.js';
 import { readOwnBalance } from '../src/memberPage/balance.js';
 import { writeCommunity } from '../src/register/community.js';
 import { findMember } from '../src/register/members.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
-import { setUpSharing } from '../src/sharing/setUp.js';
 import { createIban } from './bankAccount.js';
 import { startCommunity } from './billedCommunity.js';
 import { releaseHeld } from '../src/invoices/held.js';
@@ -53,8 +51,6 @@ async function start(t: TestContext) {
     bank.today = date;
   };
   goTo('2025-12-03');
-  changeSettings(register, { billsByMember: true });
-  await setUpSharing(register, office.client, { closedDays: 'correct' });
   writeCommunity(register, { creditorId: 'AT61ZZZ01234567890', isSmallBusiness: true });
   for (const id of [ANNA, BEN, CLARA, ROOF]) {
     const mandate = id <= BEN && { mandate: `M-${id}`, mandateDate: '2025-01-01' };

@@ -15,7 +15,6 @@ import { resumeMandate, revokeMandate, saveHolder } from '../src/mandates/change
 import { findMandate, listMandateEvents, listSuspended } from '../src/mandates/mandate.js';
 import { eraseMember, listObstacles } from '../src/office/erase.js';
 import { openRegister } from '../src/office/openRegister.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { findToday, writeCommunity } from '../src/register/community.js';
 import type { Register } from '../src/register/database.js';
 import { editMember } from '../src/office/editMember.js';
@@ -197,7 +196,6 @@ test("an order's text names the member and the period, and is matched without th
 
 test('references come before the name in a text that is too long', (t) => {
   const { register } = new BankAccount(t);
-  changeSettings(register, { billsByMember: true });
   for (const count of [8, 16]) {
     const member = addPayer(register, count, { name: 'Berg'.repeat(20) });
     for (let n = 0; n < count; n++)

@@ -138,8 +138,7 @@ test('an erasure waits for eight weeks after the last debit', (t) => {
   confirmBatch(register, listBatches(register)[0]?.id ?? assert.fail(), true);
   moveTo(bank, '2025-07-15');
   assert.throws(() => eraseMember(register, first), { code: 'NOT_READY', message: /2025-07-15/ });
-  // The command does not wait in a community that an earlier release set up.
-  eraseMember(register, second, false, { skipsDelays: true });
+  eraseMember(register, second, true);
   moveTo(bank, '2025-07-16');
   eraseMember(register, first);
   assert.deepEqual(listMembers(register), []);

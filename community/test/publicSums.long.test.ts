@@ -7,9 +7,8 @@ import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { verifyBill } from '../../bills/src/sharing/verify.js';
 import { knownGenesis } from '../../bills/src/statement/known.js';
 import { type CommunityOptions, SharingCommunity } from '../../cli/test/sharingCommunity.js';
-import { SHARING_DEFAULTS } from '../../launcher/src/setup/create.js';
 import { findNewestVersion, readDayPoints } from '../src/sharing/frozen.js';
-import { setRounding } from '../src/sharing/setUp.js';
+import { readSettings, writeSettings } from '../src/register/settings.js';
 
 const nameDay = (n: number): string => `2025-04-0${n}`;
 const HOMES = Array.from({ length: 16 }, (_, i) => `home${i}C`);
@@ -53,15 +52,16 @@ async function recoverValues(community: SharingCommunity, day: string, percent: 
   return (100 * hits.length) / measured.length;
 }
 
-async function startFactors(t: TestContext, percents: readonly number[], roundFrom?: string) {
+const SHARING_DEFAULTS = { key: 'as-delivered', fallbackKey: 'dynamic' };
+
+async function startFactors(t: TestContext, percents: readonly number[]) {
   const own = percents.map((percent, i) => {
     const day = parseDay(nameDay(i + 1));
     const factorPpm = BigInt(Math.round(percent * 10_000));
     return { id: 'home0C', factorPpm, firstDay: day, lastDay: day };
   });
   const members = [own, ...HOMES.slice(1).map((id) => [id]), ['roofG']];
-  const settings = { ...SHARING_DEFAULTS, roundFrom };
-  const community = await start(t, { members, intervalMs: 900_000, ...settings });
+  const community = await start(t, { members, intervalMs: 900_000, ...SHARING_DEFAULTS });
   const points = [...HOMES, 'roofG'];
   community.import(...own.flatMap((_, i) => points.map((id) => createRows(nameDay(i + 1), id))));
   return community;
@@ -69,7 +69,7 @@ async function startFactors(t: TestContext, percents: readonly number[], roundFr
 
 test("with setup's defaults, the sums show no value of a member with a factor", async (t) => {
   const percents = [33, 33.3, 50, 80];
-  const community = await startFactors(t, percents, SHARING_DEFAULTS.roundFrom);
+  const community = await startFactors(t, percents);
   const { findings } = await community.close(nameDay(4));
   assert.ok(!findings.some(({ kind }) => kind === 'finer'));
   for (const [i, percent] of percents.entries()) {
@@ -85,15 +85,14 @@ test("with setup's defaults, the sums show no value of a member with a factor", 
 test('rounding begins on an open day; closed days stay as they are, also corrected', async (t) => {
   const community = await startFactors(t, [33.3, 33.3]);
   const { register } = community;
+  // As the migration leaves a register whose first day an earlier release has closed.
+  writeSettings(register, { ...readSettings(register), roundsFromDay: parseDay(nameDay(2)) });
   await community.close(nameDay(1));
   const recovered = await recoverValues(community, nameDay(1), 33.3);
   t.diagnostic(`without rounding, factor 33.3 %: ${recovered.toFixed(1)} % recovered`);
   assert.equal(recovered, 100);
-  assert.throws(() => setRounding(register, nameDay(1)), { code: 'CONFLICT' });
-  setRounding(register, nameDay(2));
   await community.close(nameDay(2));
   assert.equal(await recoverValues(community, nameDay(2), 33.3), 0);
-  assert.throws(() => setRounding(register, 'none'), { code: 'CONFLICT' });
   const version = '2025-07-01T00:00:00Z';
   community.import(
     ...[1, 2].map((n) => ({ ...createRows(nameDay(n), 'home0C', () => 7), version })),

@@ -28,6 +28,7 @@ import { moveOut, requireMember } from '../src/office/memberForm.js';
 import { publishTariff } from '../src/sharing/publishPrices.js';
 import { findPendingCorrection } from '../src/sharing/pendingCorrections.js';
 import { setUpSharing } from '../src/sharing/setUp.js';
+import { readSettings, writeSettings } from '../src/register/settings.js';
 import { RUN_TABLES } from '../src/sharing/tables.js';
 import { startCommunity } from './billedCommunity.js';
 import type { ReissueWish } from '../src/billing/reissueCases.js';
@@ -56,7 +57,8 @@ interface Options extends Partial<CommunityOptions> {
 async function start(t: TestContext, { isUpgraded, ...options }: Options = {}) {
   const defaults = { members: [['roofG'], ['aC']], tariff: writeTariff('0.10') };
   const { community, register, office } = await startCommunity(t, { ...defaults, ...options });
-  if (isUpgraded !== true) await setUpSharing(register, office.client, { closedDays: 'correct' });
+  if (isUpgraded === true)
+    writeSettings(register, { ...readSettings(register), closedDays: 'keep' });
   const listOwn = (member: number) => listDocuments(register, { member });
   return {
     community,

@@ -17,7 +17,6 @@ import { listCaveats } from '../src/billing/caveats.js';
 import { bankRoutes } from '../src/console/routes/bank.js';
 import { previewBilling } from '../src/billing/runs.js';
 import { findToday, writeCommunity } from '../src/register/community.js';
-import { changeSettings } from '../src/register/settingTable.js';
 import { reissueDocuments } from '../src/billing/reissue.js';
 import type { OperatorContext } from '../src/console/route.js';
 import { reportsRoutes } from '../src/console/routes/reports.js';
@@ -293,7 +292,6 @@ test('every report and export names a missing bank statement, until it is read',
   assert.match(await print('reports_annual'), gap);
   assert.doesNotMatch(await exportJournal(), gap);
 
-  changeSettings(register, { asksWhenUnsure: true });
   await assert.rejects(print('reports_annual'), { code: 'NOT_READY' });
   const { caveats } = await reportsRoutes.reports_get.run(office as never, wish);
   for (const text of [await print('reports_annual', true), await exportJournal(), caveats.join()])

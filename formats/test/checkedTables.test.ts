@@ -155,8 +155,8 @@ test('a balance also corrects a caller without guesses, but no recorded import',
   assert.equal(read(text, {}), AT_GRID);
   const doubts = readFile(text, {}).reading?.doubts ?? [];
   assert.deepEqual(
-    doubts.map(({ positions, isGrave }) => [positions, isGrave]),
-    [[[3], false]],
+    doubts.map(({ positions }) => positions),
+    [[3]],
   );
   assert.equal(read(text, { asReleased: true }), gross);
   const roles = ['time', 'generation', 'ignored', 'consumption'] as const;

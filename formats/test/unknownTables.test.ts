@@ -17,7 +17,7 @@ function read(text: string, options: DataOptions = {}, name = 'a.csv') {
   const file = readIntervalBytes(name, Buffer.from(text), options);
   return [
     ...sumSeries([file]).map(({ point, direction, kWh }) => `${point} ${direction} ${kWh}`),
-    ...(file.reading?.doubts ?? []).map(({ topic, isGrave }) => `${topic}${isGrave ? '!' : '?'}`),
+    ...(file.reading?.doubts ?? []).map(({ topic }) => `${topic}?`),
   ];
 }
 
@@ -56,7 +56,7 @@ for (const [what, text, result] of [
     'an interval that changes',
     `time;load kW\n${listHours(0, 10, (hour) => `2026-06-15 ${hour}:00;1`)}` +
       listHours(10, 20, (hour) => `2026-06-15 ${hour}:00;1\n2026-06-15 ${hour}:30;1`),
-    ['a consumption 20', 'stamps!'],
+    ['a consumption 20', 'stamps?'],
   ],
   [
     'a footer',
@@ -72,7 +72,7 @@ for (const [titles, cells, doubts, answer] of [
   [
     'Restverbrauch (kWh)',
     '1',
-    ['quantity!'],
+    ['quantity?'],
     { columns: columnsOption('load=Restverbrauch (kWh)') },
   ],
   [
@@ -137,9 +137,9 @@ test('a saved profile fits other points, and asks when a file differs', () => {
   const profiles = [createProfile('ours', mapping)];
   const other = POINT.replace(/1$/, '2');
   assert.deepEqual(read(create(other), { profiles }), [`${other} consumption 0.2`]);
-  assert.equal(read(create(other, ';7'), { profiles }).at(-1), 'column!');
-  assert.equal(read(create(other), { profiles }, 'feed-in.csv').at(-1), 'direction!');
-  assert.equal(read(`Unit;kWh\n${create(other)}`, { profiles }).at(-1), 'unit!');
+  assert.equal(read(create(other, ';7'), { profiles }).at(-1), 'column?');
+  assert.equal(read(create(other), { profiles }, 'feed-in.csv').at(-1), 'direction?');
+  assert.equal(read(`Unit;kWh\n${create(other)}`, { profiles }).at(-1), 'unit?');
 });
 
 for (const [what, text, roles, kWh] of [
@@ -163,7 +163,7 @@ for (const [what, text, roles, kWh] of [
     const { mapping, totals, doubts, curve } = inspectTable('a.csv', Buffer.from(text));
     assert.equal(mapping.columns.map(({ holds }) => holds).join(' '), roles);
     assert.equal(totals[0]?.kWh, kWh);
-    assert.equal(doubts[0]?.isGrave, true);
+    assert.ok(doubts.length > 0);
     assert.equal(curve?.day, '2026-06-15');
     assert.deepEqual(read(text, { mapping }), [`a consumption ${kWh}`]);
   });
@@ -184,36 +184,36 @@ for (const [what, text, doubt] of [
     'an end that is months away',
     'Von;Bis;load kWh\n2026-06-15 12:00;2026-06-15 12:15;1\n' +
       '2026-06-15 12:15;2026-06-15 12:30;1\n2026-06-15 12:30;2026-10-31 00:00;1\n',
-    'column!',
+    'column?',
   ],
   [
     'times that do not show whole days',
     `time;load kWh\n${listHours(33, 170, (_, i) => `${formatQuarter(33 + i)};1`)}`,
     'stamps?',
   ],
-  ['gas above the table', `Sparte: Gas\n${createTable('load kWh', '1')}`, 'column!'],
+  ['gas above the table', `Sparte: Gas\n${createTable('load kWh', '1')}`, 'column?'],
   ['a zone above the table', `Zeitzone;UTC\n${createTable('load kWh', '1')}`, 'column?'],
   ['a factor above the table', `Wandlerfaktor;40\n${createTable('load kWh', '1')}`, 'column?'],
   [
     'a few meter readings',
     `time;load kWh\n${listHours(0, 5, (hour, i) => `2026-06-15 ${hour}:00;${800 + i}`)}`,
-    'unit!',
+    'unit?',
   ],
   [
     'rows that grow further apart',
     `time;load kW\n${listQuarters((time, i) => (i < 48 || i % 4 === 0 ? `${time};4` : ''))}`,
-    'stamps!',
+    'stamps?',
   ],
   [
     "whole days that a profile's end times would shift",
     `Messzeitpunkt;Verbrauch (kWh)\n${listQuarters((time) => `${time};1`)}`,
-    'stamps!',
+    'stamps?',
   ],
   [
     'the titles of a profile that cannot read the rows',
     'CUPS;Fecha;Hora;Consumo_kWh;Metodo_obtencion\n' +
       listHours(0, 4, (hour) => `ES0099000000000001AA;2026/06/15;${hour}:00;1;R`),
-    'column!',
+    'column?',
   ],
 ] as const)
   test(`the reader doubts ${what}`, () => assert.equal(read(text)[1], doubt));
@@ -226,15 +226,15 @@ test('a saved profile is doubted where a file or the register says otherwise', (
     above + createTable('point;Wert', 'P1;4').replace('\n', `\n;;${unit}\n`);
   const saved = save(create('', 'kWh'), {});
   assert.deepEqual(read(create('', 'kWh'), saved), ['P1 consumption 8']);
-  assert.equal(read(create('', 'Wh'), saved)[1], 'unit!');
-  assert.equal(read(create('Bezug in kW\n', ''), saved)[1], 'unit!');
-  assert.equal(read(create('Gas in m3\n', ''), saved)[1], 'column!');
+  assert.equal(read(create('', 'Wh'), saved)[1], 'unit?');
+  assert.equal(read(create('Bezug in kW\n', ''), saved)[1], 'unit?');
+  assert.equal(read(create('Gas in m3\n', ''), saved)[1], 'column?');
   const named = { mapping: saved.profiles?.[0] ?? assert.fail() };
-  assert.equal(read(create('Bezug in kW\n', ''), named)[1], 'unit!');
-  assert.equal(read(create('Gas in m3\n', ''), named)[1], 'column!');
+  assert.equal(read(create('Bezug in kW\n', ''), named)[1], 'unit?');
+  assert.equal(read(create('Gas in m3\n', ''), named)[1], 'column?');
   assert.equal(
     read(create('', 'kWh'), { ...saved, findDirection: () => 'generation' })[1],
-    'direction!',
+    'direction?',
   );
 
   const [first, second] = [POINT, POINT.replace(/1$/, '2')].map((point) => `${point} [kWh]`);

@@ -16,7 +16,7 @@ import { formatSetUp } from '../src/setup/defaultDir.js';
 import { ANY_PORTS, findFreePorts } from '../src/setup/ports.js';
 import { askAnswers } from '../../cli/src/setup/questions.js';
 import { checkReach } from '../../community/src/office/reach.js';
-import { readOwnGenesis } from '../src/setup/restore.js';
+import { readOwnGenesis } from '../../node/src/process/genesisFile.js';
 import { fetchTariffs, openBooks } from '../../community/src/sharing/books.js';
 import { root, startBusbar, startSetUp } from '../../community/test/setupRun.js';
 

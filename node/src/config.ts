@@ -114,15 +114,8 @@ const webConsole = z.strictObject({
   backups: text(4096)
     .optional()
     .describe(
-      'Folder for the backups that the console makes, best on another disk. Default: backups, ' +
-        'beside this file.',
-    ),
-  continuousBackups: z
-    .boolean()
-    .optional()
-    .describe(
-      'Back up every block before it is released, and the register within seconds, storing only ' +
-        'what is new. `busbar setup` turns it on. Default: one whole file a day.',
+      'Folder for the backups, best on another disk. They must be encrypted there, so choose it ' +
+        'in the console or with `busbar setup --backups`. Default: backups, beside this file.',
     ),
   sources: z
     .record(z.string(), z.unknown())
@@ -140,9 +133,6 @@ const peer = z.strictObject({
 
 const keys = z.strictObject({
   file: text(4096).optional().describe('Key file of the node; default keys/node.json in dataDir.'),
-  beaconFile: text(4096)
-    .optional()
-    .describe('Not used: a validator derives its beacon key from its node key.'),
   grid: text(4096)
     .optional()
     .describe("Key file of the DSO. If given, the node also runs the DSO's program (grid run)."),
@@ -188,7 +178,7 @@ export const optionsSchema = z.strictObject({
     .refine((value) => value === NO_LISTEN || address.safeParse(value).success, {
       error: 'expected an address like /ip4/127.0.0.1/tcp/9000',
     })
-    .default('/ip4/0.0.0.0/tcp/9000')
+    .default(NO_LISTEN)
     .describe('Address on which the node listens for peers, or "none" if it only dials out.'),
   ipv6: z
     .boolean()
@@ -238,8 +228,8 @@ export const optionsSchema = z.strictObject({
   maxClockJumpDays: days.describe(
     'If the clock is more than this many days ahead of the newest block, a sole validator signs ' +
       'nothing, and nothing is deleted or dated, until a second source confirms the date. The ' +
-      'node also waits while a block is dated in the future. `busbar setup` writes 45, or 2 for ' +
-      'a prepaid market. Default: the node trusts its clock.',
+      'node also waits while a block is dated in the future. Default: 45, or 2 with ' +
+      'a prepaid market. A demo chain trusts its clock.',
   ),
   snapshotSync: z
     .boolean()
@@ -336,9 +326,22 @@ function checkRetention<T extends NodeOptions>(options: T): T {
   return options;
 }
 
+/** Options of earlier releases, which stored folders and backups still have. */
+const RETIRED_OPTIONS = ['keys.beaconFile', 'console.continuousBackups'];
+
+/** Deletes them from a parsed file, and returns the names of those that it had. */
+export const removeRetiredOptions = (file: unknown): string[] =>
+  RETIRED_OPTIONS.filter((path) => {
+    const [name = '', section] = path.split('.').reverse();
+    const table = section !== undefined && isTable(file) ? file[section] : file;
+    return isTable(table) && name in table && delete table[name];
+  });
+
 /** Options from a parsed file and overrides. Throws CONFIG. */
 export function checkOptions(file: unknown, overrides: Overrides = {}): NodeOptions {
-  const parsed = optionsSchema.safeParse(merge(file, overrides));
+  const current = structuredClone(file);
+  removeRetiredOptions(current);
+  const parsed = optionsSchema.safeParse(merge(current, overrides));
   if (parsed.success) return freeze(checkRetention(parsed.data));
   const [issue] = parsed.error.issues;
   const path = issue?.path.join('.') ?? '';
@@ -352,24 +355,16 @@ export function checkOptions(file: unknown, overrides: Overrides = {}): NodeOpti
 /** Reads a TOML file; without a path only the overrides count. Throws CONFIG. */
 export function loadOptions(path: string | undefined, overrides: Overrides = {}): NodeOptions {
   if (path === undefined) return checkOptions({}, overrides);
-  const file = fileOf(path);
+  const file = findOptionsFile(path);
   return checkOptions(withPaths(readToml(file), file), overrides);
 }
 
 /** Of a folder, the file that `init` puts there. */
-const fileOf = (path: string): string =>
+export const findOptionsFile = (path: string): string =>
   path !== '' && existsSync(`${path}/`) ? join(path, 'node.toml') : path;
 
 /** Options that name a file or folder. */
-const PATHS = [
-  'dataDir',
-  'genesis',
-  'keys.file',
-  'keys.beaconFile',
-  'keys.grid',
-  'rpc.tokens',
-  'console.backups',
-];
+const PATHS = ['dataDir', 'genesis', 'keys.file', 'keys.grid', 'rpc.tokens', 'console.backups'];
 
 /**
  * Relative paths begin at the folder of the file, so that the node starts the same from everywhere,

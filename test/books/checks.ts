@@ -88,16 +88,10 @@ export async function checkAccounts(books: Books): Promise<void> {
   for (const account of ['unassigned', 'transit'])
     assert.equal(readSum(books, 'ledger_lines WHERE account = ?', account), 0n, account);
   const items = await books.site.call('bank_items', {});
-  if ((await books.site.call('billing_schedule', {})).billsByMember) {
-    const balances = `(SELECT sum(cents) AS cents FROM ledger_lines
+  const balances = `(SELECT sum(cents) AS cents FROM ledger_lines
       WHERE account GLOB 'member:*' GROUP BY account)`;
-    const { receivable } = await books.site.call('bank_summary', {});
-    assert.equal(
-      receivable.cents,
-      readSum(books, `${balances} WHERE cents > 0`),
-      'what members owe',
-    );
-  }
+  const { receivable } = await books.site.call('bank_summary', {});
+  assert.equal(receivable.cents, readSum(books, `${balances} WHERE cents > 0`), 'what members owe');
   for (const payer of books.everybody) {
     const writtenOff = readWriteOffs(books, payer);
     const open = sumCents(items.filter(({ member }) => member === payer.id));
@@ -112,8 +106,7 @@ export async function checkOrders(books: Books, orders: readonly MockOrder[], xm
   const listOwn = (all: readonly MockOrder[], payer: Payer) =>
     all.filter(({ iban }) => byIban.get(iban) === payer);
   const ibans = orders.filter(({ text }) => !text.includes('PAYOUT')).map(({ iban }) => iban);
-  if ((await site.call('billing_schedule', {})).billsByMember)
-    assert.equal(new Set(ibans).size, ibans.length, 'a file has one order for each member');
+  assert.equal(new Set(ibans).size, ibans.length, 'a file has one order for each member');
   for (const order of orders) {
     const payer = byIban.get(order.iban) ?? assert.fail(order.iban);
     assert.equal(order.iban, payer.iban, `${payer.name} has another account now`);

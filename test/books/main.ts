@@ -1,7 +1,7 @@
 // Plays random years of the back office against a model (docs/developers/testing.md).
 //
 //   npm run sim -- books [--from 0] [--seeds 20] [--whole] [--tour] [--fault NAME|all] [--silent]
-//                        [SEED ...] [--restores] [--shrink SECONDS] [--by-member on|off|changing]
+//                        [SEED ...] [--restores] [--shrink SECONDS]
 import { parseArgs } from 'node:util';
 import { plantFault, searchFaults } from './faults.js';
 
@@ -26,7 +26,6 @@ const { values, positionals } = parseArgs({
     restores: { type: 'boolean', default: false },
     silent: { type: 'boolean', default: false },
     shrink: { type: 'string', default: '120' },
-    'by-member': { type: 'string' },
     fault: { type: 'string' },
   },
 });
@@ -52,7 +51,7 @@ async function runSeed(seed: number): Promise<boolean> {
   const drawn = values.restores
     ? createRestorePlan(seed)
     : createPlan(seed, { isWhole: values.whole, isTour: values.tour, isSilent: values.silent });
-  const plan = { ...drawn, byMember: values['by-member'], isSilent: values.silent };
+  const plan = { ...drawn, isSilent: values.silent };
   const first = await play(plan);
   const outcome = first ? `FAILED: ${first.error.message}` : 'passed';
   console.log(`seed ${seed}, ${plan.kind}, ${plan.steps.length} steps: ${outcome}`);

@@ -273,7 +273,8 @@ const MANUAL_STEPS: Record<string, Step> = {
         country: 'AT',
       });
   },
-  setNetting: ({ site }, random) => site.call('bank_setNetting', { isOn: random.chance(0.7) }),
+  setNetting: ({ site }, random) =>
+    site.call('billing_setSchedule', { netsDocuments: random.chance(0.7) }),
   async remind(books, random) {
     const { site } = books;
     await books.passDays(random.pick([0, 3]));
@@ -310,13 +311,6 @@ export const RARE_MONEY_STEPS: Record<string, Step> = {
   },
   async withdrawStatement(books, random) {
     const { site } = books;
-    const isCareful = random.chance(0.7);
-    await site.call('billing_setSchedule', { asksWhenUnsure: isCareful, hasSafeguards: isCareful });
-    const { switches } = await site.call('settings_missing', {});
-    assert.equal(
-      switches.some(({ name }) => name === 'delaysErasure'),
-      !isCareful,
-    );
     await BANK_STEPS.transfer?.(books, random);
     for (const earlier of books.unread) await readStatement(books, earlier);
     const lastId = (await site.call('bank_imports', {})).imports[0]?.id ?? 0;

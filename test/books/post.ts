@@ -80,7 +80,6 @@ export class Post {
   /** Nothing is then sent or read, and a handed-over letter is only marked. */
   isSilent = false;
   /** Whether all letters of the year were issued with billing by member. */
-  isByMember = false;
 
   static async open(books: Books): Promise<Post> {
     const quota = new Quota();
@@ -215,7 +214,7 @@ export class Post {
         newCents.get(member) ?? (await this.#countNew(member)),
       );
       const numbers = pdfs.map(({ name }) => name.replace(/-[^-]*(-cancelled)?\.pdf$/, ''));
-      if (this.isByMember) this.#checkPdfs(numbers);
+      this.#checkPdfs(numbers);
       let plan: string | undefined;
       for (const [i, { bytes }] of pdfs.entries())
         plan = (await this.#readPdf(member, numbers[i] ?? '', bytes)) ?? plan;

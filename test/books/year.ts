@@ -111,8 +111,6 @@ const KINDS = {
 export interface Plan {
   readonly seed: number;
   readonly kind: keyof typeof KINDS;
-  /** `changing`: the treasurer turns billing by member on and off during the year. */
-  readonly byMember?: string | undefined;
   /** For a year that is kept for an older fault: no letter is sent or read. */
   readonly isSilent?: boolean;
   readonly steps: readonly (readonly [name: string, seed: number])[];
@@ -239,7 +237,6 @@ async function begin(books: Books, { kind }: Plan, random: Random): Promise<void
     dueDays,
   });
   await site.call('billing_setSchedule', { months: 3, firstDay: formatDay(model.firstDay) });
-  if (kind !== 'prepaid') await site.call('rounding_set', { from: formatDay(model.firstDay) });
   await books.begin(random);
   await readStatement(books, writeStatement(books, random));
   await books.passDays(model.firstDay - findToday());
@@ -298,19 +295,12 @@ export async function play(plan: Plan): Promise<Failure | undefined> {
   let played = 0;
   books.post = await Post.open(books);
   try {
-    const { byMember = ['on', 'changing', 'off', 'on', 'off'][plan.seed % 5] } = plan;
-    const setBilling = (billsByMember: boolean) =>
-      books.site.call('billing_setSchedule', { billsByMember });
     books.post.isSilent = plan.isSilent === true;
-    books.post.isByMember = byMember === 'on';
-    await setBilling(byMember !== 'off');
-    if (byMember === 'off') await books.site.call('bank_setNetting', { isOn: false });
+    if (plan.seed % 5 === 2) await books.site.call('billing_setSchedule', { netsDocuments: false });
     await begin(books, plan, random);
     for (const [name, seed] of plan.steps) {
       played++;
       books.site.trace.push(`- ${name}`);
-      if (byMember === 'changing' && plan.kind !== 'restores' && seed % 4 === 0)
-        await setBilling(seed % 8 === 0);
       await steps[name]?.(books, createRandom(seed));
       checkStep(books);
       await checkMemberStates(books);

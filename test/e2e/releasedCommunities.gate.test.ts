@@ -170,13 +170,6 @@ for (const release of releases())
       const { format } = JSON.parse(readFileSync(join(opened.dir, 'genesis.json'), 'utf8'));
       await goOn(opened, kind, format);
       if (recorded.correction) await assertReissueStands(opened);
-      for (const hasSafeguards of format < 8 ? [true, false, true] : [false, true]) {
-        assert.equal(
-          (await opened.site.call('billing_schedule', {})).hasSafeguards,
-          !hasSafeguards,
-        );
-        await opened.site.call('billing_setSchedule', { hasSafeguards });
-      }
     });
 
 test("a prepaid community of 0.7.0, upgraded in its meters' gap, bills all of it", async (t) => {

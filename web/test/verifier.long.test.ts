@@ -26,7 +26,6 @@ import { renderPdf } from '../../community/src/invoicePdf/render.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
 import { addFreeLine } from '../../community/src/fees/freeLines.js';
 import { writeCommunity } from '../../community/src/register/community.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 import { publishTariff } from '../../community/src/sharing/publishPrices.js';
 import { setUpSharing } from '../../community/src/sharing/setUp.js';
 import { decodeBlock } from '../../core/src/block.js';
@@ -345,7 +344,6 @@ test('a German verdict has German figures, days and keys', { skip }, async (t) =
 test('a raised price, an unproved line and another account are named', { skip }, async (t) => {
   const { base, office } = community;
   await setUpSharing(register, office.client, { key: 'dynamic' });
-  changeSettings(register, { billsByMember: true });
   writeCommunity(register, { iban: 'AT710000000000007000' });
   const moved = await renderPdf(await billNextDay(17));
   node.view.block(BigInt(Date.parse('2025-05-05')));

@@ -1,6 +1,5 @@
 // `busbar points topups`: issues points for the payments in a bank statement that the chain does
 // not have yet, and reports what became of every row.
-import { readSetting } from '../../../community/src/register/settingTable.js';
 import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
 import { parseAccount, printAccount } from '../../../core/src/ids.js';
 import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
@@ -76,11 +75,7 @@ export async function runTopups(file: string, options: TopupOptions): Promise<vo
     payment.topup.state = 'issued before';
     if (toHex(utf8ToBytes(issuedAs)) !== change.reference) payment.topup.issuedAs = issuedAs;
   }
-  const asks = await useAnyRegister(
-    options,
-    async (register) => register !== undefined && readSetting(register, 'asksBeforeTopup'),
-  );
-  const similar = asks && options.allowSimilar !== true ? listDoubtfulTopups(plan) : [];
+  const similar = options.allowSimilar === true ? [] : listDoubtfulTopups(plan);
   for (const { topup } of similar) topup.state = 'similar';
   const found = plan.found.filter(({ payment }) => payment.topup.state !== 'similar');
   const onIssued = ({ topup }: { readonly topup: Topup }): void => {

@@ -12,37 +12,55 @@ import {
   type KeyOptions,
 } from '../../../operator/src/keys/keystore.js';
 import { checkReplaceable } from '../../../formats/src/files/overwrite.js';
-import { printJson, printLine } from '../../../platform/src/print.js';
+import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
 import { backUpRegister } from '../../../community/src/backups/register.js';
+import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
+import { findRegisterDir } from '../../../community/src/office/registerDir.js';
+import { readEncryption, requireEncryption } from '../../../community/src/recovery/encryption.js';
 import { exportSnapshot } from '../snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
 
 interface BackupOptions extends NodeOptions, KeyOptions {
   readonly state?: boolean;
+  readonly recoveryCode?: string;
   readonly json?: boolean;
 }
 
 const HELP = `
 The backup contains the node's key, configuration and tokens, the genesis file, upgrade approvals,
-invitations and the member register. You can make it while the node is running. With --password-file
-it also contains the key's password, so anybody who has the backup can use the key.
+invitations and the member register. You can make it while the node is running. A backup with a
+register is encrypted under the recovery code. With --password-file it also contains the key's
+password, so anybody who can read the backup can use the key.
 
 The backup contains no blocks, because a restored node downloads them from its peers. With --state,
 the restored node starts from the saved state and downloads only later blocks. The backup of a
 community with a console always contains its blocks and its password.
 
 Example:
-  $ busbar backup node.backup --dir /var/lib/busbar/node \\
-      --password-file /etc/busbar/node.password`;
+  $ busbar backup node.backup --dir /var/lib/busbar/node`;
 
 export function register(program: Command): void {
   withPassword(withNode(program.command('backup')))
     .argument('<file>', 'file to write; only you will be able to read it')
     .option('--state', 'include the newest state of the chain')
+    .option('--recovery-code <code>', 'encrypts the backups of a member register; needed once')
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(backup);
+}
+
+/** Whole files that an earlier release has written go on until the operator has typed the code. */
+async function checkEncryption(config: string, code: string | undefined): Promise<void> {
+  const dir = findRegisterDir({ config });
+  if (dir === undefined || !hasRegister(dir)) return;
+  await useRegister(dir, async (register) => {
+    const isOff = ['off', 'noCode'].includes(readEncryption({ config, register }));
+    const goesOn = register.get("SELECT 1 FROM backups WHERE path NOT LIKE '%.point'");
+    if (!isOff) return;
+    if (code !== undefined || !goesOn) return requireEncryption({ config, register }, code);
+    printDiagnostic('This backup is not encrypted. Give --recovery-code once to encrypt all.');
+  });
 }
 
 async function backup(file: string, options: BackupOptions): Promise<void> {
@@ -55,6 +73,7 @@ async function backup(file: string, options: BackupOptions): Promise<void> {
       'no node was named: give --dir DIR, the directory that contains its node.toml',
     );
   const node = loadOptions(config);
+  if (!node.keys.allowPlain) await checkEncryption(config, options.recoveryCode);
   // A centre with a console may be the only node, and nobody has ever seen its password.
   const hasBlocks = node.console !== undefined;
   const kept = hasBlocks ? findKeptPassword(keyFileOf(node)) : undefined;

@@ -82,12 +82,19 @@ async function examineSubject(
   // The other commands start in a fraction of the time without it.
   const { examine } = await import('../../../operator/src/doctor/examine.js');
   const tell = options.json === true ? () => undefined : (what: string) => printDiagnostic(what);
-  return examine({ ...subject, tell });
+  const examined = await examine({ ...subject, tell });
+  if (subject.config === undefined || hasFault(examined)) return examined;
+  const { listTaskFindings } = await import('../register/tasks.js');
+  const findings = [...examined.findings, ...(await listTaskFindings(subject.config))];
+  return { ...examined, findings };
 }
+
+const hasFault = ({ findings }: Examined): boolean =>
+  findings.some(({ weight }) => weight === 'fault');
 
 async function doctor(genesis: string | undefined, options: DoctorOptions): Promise<void> {
   const examined = await examineSubject(genesis, options);
-  const isWell = examined.findings.every(({ weight }) => weight !== 'fault');
+  const isWell = !hasFault(examined);
   if (options.json === true) printJson(documentOf(examined, isWell));
   else print(examined, isWell);
   if (!isWell)

@@ -10,6 +10,11 @@ import { NEWEST_VERSION, type Version } from '../../../core/src/rules.js';
 import type { Layout } from '../../../core/src/sheets.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { toleranceOf } from '../../../operator/src/doctor/community.js';
+import { reportGenesisSettings } from '../../../operator/src/doctor/settings.js';
+import {
+  listMissingSettings,
+  readChainSettings,
+} from '../../../operator/src/governance/missingSettings.js';
 import {
   type GenesisJson,
   publicKeyHex,
@@ -183,6 +188,7 @@ function check(file: string, { json }: JsonOption): void {
   const g = readGenesis(readGenesisJson(file), { ownsBeaconKey: isOwnBeaconKey });
   const { validators: n, quorum, faulty, organisation } = toleranceOf(g.validators);
   const largest = organisation.validators;
+  const { findings, notes } = reportGenesisSettings(g);
   const report = {
     chainId: toHex(g.chainId),
     validators: n,
@@ -194,6 +200,10 @@ function check(file: string, { json }: JsonOption): void {
     format: g.format,
     layout: g.layout ?? 'tree',
     withoutEffect: g.idle,
+    missingSettings: listMissingSettings(readChainSettings(g)).map(({ name, market }) => ({
+      name,
+      market,
+    })),
   };
   if (json === true) return printJson(report);
   printLine(`chain      ${report.chainId}`);
@@ -212,6 +222,9 @@ function check(file: string, { json }: JsonOption): void {
     printLine(`market     ${id} (${mechanism})${hasParam(mechanism, 'retail') ? prices : ''}`);
   }
   for (const name of g.idle) printLine(`note       ${name} has no effect yet`);
+  for (const { what } of findings) printLine(`warning    ${what}`);
+  if (findings[0]) printLine(`           ${findings[0].next}`);
+  for (const note of notes) printLine(`note       ${note}`);
 }
 
 function hash(file: string, { json }: JsonOption): void {

@@ -64,11 +64,6 @@ export function register(program: Command): void {
     .option('--list-profiles', 'list the saved profiles')
     .option('--show-profile <name>', 'print a saved profile as TOML')
     .option('--delete-profile <name>', 'delete a saved profile')
-    .option(
-      '--questions <state>',
-      'on: guesses and implausible values stop a file; off: they are noted',
-      oneOf('--questions', ['on', 'off']),
-    )
     .addHelpText('after', HELP)
     .action(runImport);
 }

@@ -12,9 +12,8 @@ previewed until you add --yes. Importing twice changes nothing. Every filled
 cell that is not imported is reported. With --json, these are under "omitted".
 
 For --column, a repeated title is called "Street (2)" and a missing one
-"column 7". After "busbar import --questions on", as in a new community,
---remember is implied, and doubts also need --yes: a malformed point number, a
-producer's fraction, or one person with two member numbers.
+"column 7"; it implies --remember. Doubts also need --yes: a malformed point
+number, a producer's fraction, or one person with two member numbers.
 
 Examples:
   $ busbar members import members.csv --dir ./net
@@ -69,6 +68,7 @@ export function register(program: Command): void {
     .argument('<member>', WHO)
     .option('--yes', 'erase; without it the command only shows what would happen')
     .option('--force', 'erase despite unbilled days, open items, corrections or a recent debit')
+    .option('--delete-set-aside', "also delete the community's folders that were set aside")
     .action(run.runMemberErase);
   add('retention', 'show or set how long data are kept', formatExample('retention'))
     .option(

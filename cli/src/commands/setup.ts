@@ -43,7 +43,7 @@ export function register(program: Command): void {
       wholeOption('--interval', { min: 1, max: 1440 }),
     )
     .option('--url <url>', 'address of a TLS proxy at which members reach their pages')
-    .option('--backups <dir>', 'folder for backups, best on another disk')
+    .option('--backups <dir>', 'folder for backups, best on another disk; they are encrypted there')
     .option(
       '--port <port>',
       'port of the console; default: the first free one from 9300; 0: any free ports',
@@ -66,7 +66,7 @@ export function register(program: Command): void {
     .option('--old-machine-off', 'confirm for --restore that the old machine never runs again')
     .option(
       '--recovery-code <code>',
-      "for --restore: opens an encrypted backup, and a neighbour's newer copy of the register",
+      "encrypts the backups; with --restore, opens one and a neighbour's copy of the register",
     )
     .option('--erasures <file>', 'for --restore: the newest erasures.txt of the register')
     .option('--without-neighbours', "do not wait for neighbours' newer blocks after --restore")

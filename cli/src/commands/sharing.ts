@@ -35,8 +35,8 @@ Each PDF and page embeds its member's values, so give it to nobody else.
 run-N.csv lists the documents; a positive total is paid by the member.`;
 
 const INDEX_HELP = `
-After "busbar import --questions on", as in a new community, the command asks
-before it publishes. With --yes, --json or no terminal, a doubt then stops it.`;
+The command asks before it publishes. With --yes, --json or no terminal,
+a doubt stops it.`;
 
 const WHO = 'member number, name, mail address or metering point';
 const formatExample = (line: string): string =>
@@ -74,12 +74,9 @@ export function register(program: Command): void {
     sharing.command(name).description(description).addHelpText('after', formatExample(example));
   withReading(add('init', 'set up or change the community', 'init --zone Europe/Vienna'))
     .option('--zone <zone>', "time zone of the community's days; needed the first time")
-    .option('--key <key>', 'dynamic (default), static, priority or as-delivered')
+    .option('--key <key>', 'as-delivered (default), dynamic, static or priority')
     .option('--key-from <day>', 'first day of that key, even if closed; default: the open days')
-    .option('--closed-days <what>', 'correct or keep them after a retroactive tariff')
-    .option('--fallback-key <key>', 'for as-delivered, until files carry shares; or none')
-    .option('--on-difference <what>', "stop or warn if a close departs from the DSO's shares")
-    .option('--round-from <day>', 'open day from which public sums hide last digits; or none')
+    .option('--fallback-key <key>', 'until files carry shares: dynamic (default), another, or none')
     .option('--market <id>', 'the sharing market, if the chain has several')
     .option('--name <text>', "name on invoices; default: the chain's name")
     .option('--address <text>', 'postal address on invoices')

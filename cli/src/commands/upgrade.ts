@@ -1,4 +1,4 @@
-// `busbar upgrade propose|prepare|sign|install`: how a running chain moves to newer rules
+// `busbar upgrade settings|propose|prepare|sign|install`: how a running chain moves to newer rules
 // (consensus 8.6). From version 5 on the validators vote on a proposal. Before, operators pass a
 // file around; what counts in it are the signatures of a quorum of validators.
 import { type Command, Option } from 'commander';
@@ -16,7 +16,7 @@ import { type JsonOption, printJson, printLine } from '../../../platform/src/pri
 import { proposeLayout } from '../governance/layout.js';
 import { openNode, propose as proposeTo } from '../governance/proposal.js';
 import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
-import { blocksIn, paceOf } from '../upgrade/height.js';
+import { planHeight } from '../../../operator/src/governance/upgradeHeight.js';
 import { installIn, type NodeFolders, readAll } from '../upgrade/install.js';
 import { targetOf } from '../upgrade/target.js';
 import { writeText } from '../../../formats/src/files/write.js';
@@ -27,6 +27,11 @@ import { formatCount } from '../../../core/src/plural.js';
 
 export function register(program: Command): void {
   const upgrade = program.command('upgrade');
+  withSubmit(upgrade.command('settings'))
+    .description('propose the rules and settings that a new community has and this chain lacks')
+    .option('--yes', 'do not ask for confirmation')
+    .addHelpText('after', SETTINGS_HELP)
+    .action(async (options) => (await import('../upgrade/settings.js')).proposeSettings(options));
   withSubmit(upgrade.command('propose'))
     .description('propose a newer rules version to the validators (chains with version 5 or later)')
     .option('--to <version>', `rules version to upgrade to; default: ${NEWEST_VERSION}, the newest`)
@@ -81,6 +86,13 @@ export function register(program: Command): void {
     .action(install);
 }
 
+const SETTINGS_HELP = `
+It proposes nothing that deletes data: "busbar retention propose" does that. Settings that need
+newer rules are left until those have begun; then run it again.
+
+Example:
+  $ busbar upgrade settings --config /etc/busbar/node.toml`;
+
 const PROPOSE_HELP = `
 A trading centre or a validator can propose an upgrade; on its machine, --config or --dir finds its
 key. The validators vote with "busbar approve". Every program that does not support the new rules
@@ -122,22 +134,16 @@ async function propose(options: ProposeOptions): Promise<void> {
   await proposeTo(actor, { kind: 'upgrade', body, about }, options);
 }
 
-/** The first block by the new rules, and how far ahead it is. Throws USAGE. */
-async function heightFor(
+/** Throws USAGE. */
+const heightFor = (
   client: RpcClient,
   { height, hours, demo }: Pick<ProposeOptions, 'height' | 'hours'> & { readonly demo: boolean },
-) {
-  const pace = await paceOf(client);
-  const wanted = height === undefined ? undefined : wholeNumber('--height', height);
-  const { validators } = await client.call('chain_validators', {});
-  const ahead = blocksIn(pace, {
-    wanted,
+) =>
+  planHeight(client, {
+    wanted: height === undefined ? undefined : wholeNumber('--height', height),
     hours: hours === undefined ? undefined : wholeNumber('--hours', hours),
     demo,
-    isSoleValidator: validators.length === 1,
   });
-  return { ahead, height: pace.height + ahead, hours: (Number(ahead) * pace.blockMs) / 3_600_000 };
-}
 
 interface PrepareOptions extends NodeOptions, JsonOption {
   readonly to?: string;

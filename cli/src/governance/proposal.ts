@@ -28,10 +28,7 @@ export async function propose<K extends TxKind>(
   options: SubmitOptions,
 ): Promise<void> {
   const { id } = await submitAndPrint(actor, tx, options);
-  const { quorum } = await actor.client.call('chain_changes', { open: true });
-  const { validators } = await actor.client.call('chain_validators', {});
-  const own = validators.some((one) => one.id === printAccount(actor.account)) ? 1n : 0n;
-  printDiagnostic(nextText(BigInt(quorum) - own, id));
+  printDiagnostic(await describeNextStep(actor, id));
 }
 
 /** Says what is about to be proposed and asks, unless --yes was given. Throws USAGE. */
@@ -90,7 +87,11 @@ export async function previewAndPropose<K extends 'terms' | 'closeMarket' | 'wit
 }
 
 /** A validator approves what it proposes. */
-function nextText(missing: bigint, id: string): string {
+export async function describeNextStep({ client, account }: Actor, id: string): Promise<string> {
+  const { quorum } = await client.call('chain_changes', { open: true });
+  const { validators } = await client.call('chain_validators', {});
+  const own = validators.some((one) => one.id === printAccount(account)) ? 1n : 0n;
+  const missing = BigInt(quorum) - own;
   if (missing === 0n) return 'The proposal needs no further approval.';
   const who = missing === 1n ? 'one more validator' : `${missing} more validators`;
   const also = `busbar approve ${id.slice(0, SHOWN_DIGITS)}`;

@@ -30,7 +30,7 @@ export const describeNewCode = (code: string): string[] => [
   'Write down this recovery code, and keep it away from this machine. It is shown only now:',
   `  ${code}`,
   "Neighbours' machines keep an encrypted copy of the member register, which only it opens.",
-  'The console can also encrypt the backups under it.',
+  "Backups outside Busbar's folder are encrypted under it too.",
 ];
 
 function describeHolder({ name, state, madeMs, hasErased, formerCopies }: Holder): string {

@@ -39,6 +39,7 @@ import {
   removePieces,
   takeCopy,
 } from '../../../launcher/src/setup/takeCopy.js';
+import { applyBackups } from '../setup/backups.js';
 import { printRestoreEvent } from '../setup/restoreMessages.js';
 import { waitForHistory } from '../neighbours/history.js';
 import { belongsToRun } from '../../../operator/src/startAdvice.js';
@@ -210,8 +211,9 @@ export async function runRecover(options: RecoverOptions): Promise<void> {
     );
   parseHost(options.host);
   if (options.url !== undefined) parseUrl(options.url);
-  const keys = readRecoveryCode(await askCode(options.recoveryCode));
-  const { out, copy, service, open, json } = options;
+  const recoveryCode = await askCode(options.recoveryCode);
+  const keys = readRecoveryCode(recoveryCode);
+  const { out, copy, backups, service, open, json } = options;
   const report = printRestoreEvent;
   const work = async (client: RpcClient): Promise<boolean> => {
     const recovery = { dir, client, keys, copy, report };
@@ -222,6 +224,7 @@ export async function runRecover(options: RecoverOptions): Promise<void> {
   const needsRestart = await useOwnNode(config, work, { report });
   removePieces(dir);
   if (out !== undefined) return;
+  if (backups !== undefined) await applyBackups(config, { backups, recoveryCode });
   if (needsRestart || !(await isConsoleUp(dir)))
     await restartNode(dir, openClient({ config }), options);
   const wish = { dir, open, json: json === true, ...(service !== undefined && { service }) };

@@ -14,7 +14,6 @@ import {
 } from '../../../community/src/importing/importQuestions.js';
 import { listHolders } from '../../../community/src/register/points.js';
 import { parseProfileName } from '../../../community/src/importing/savedProfiles.js';
-import { readSetting } from '../../../community/src/register/settingTable.js';
 import { readSettings } from '../../../community/src/register/settings.js';
 import type { DataFile } from '../../../formats/src/intervals/read.js';
 import type { Inspection } from '../../../formats/src/intervals/inspect.js';
@@ -166,10 +165,10 @@ async function askNext(
 export const needsMapping = ({ isTable, error }: RefusedFile): boolean =>
   isTable && error.code !== 'CONFLICT';
 
-function needsReview({ register, options }: Dialog, outcome: Outcome): boolean {
+function needsReview({ options }: Dialog, outcome: Outcome): boolean {
   if (!('isTable' in outcome) || !outcome.isTable) return false;
   if (options.review === true) return true;
-  if ('error' in outcome) return needsMapping(outcome) && readSetting(register, 'asksBeforeImport');
+  if ('error' in outcome) return needsMapping(outcome);
   return outcome.questions.some(concernsMapping);
 }
 

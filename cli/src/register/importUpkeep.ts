@@ -9,7 +9,6 @@ import {
   listSpreadFormats,
   selectSavedProfile,
 } from '../../../community/src/importing/savedProfiles.js';
-import { changeSettings } from '../../../community/src/register/settingTable.js';
 import { readSettings } from '../../../community/src/register/settings.js';
 import { quoteForShell } from '../../../launcher/src/setup/defaultDir.js';
 import {
@@ -35,7 +34,6 @@ export interface UpkeepOptions {
   readonly listProfiles?: boolean;
   readonly showProfile?: string;
   readonly deleteProfile?: string;
-  readonly questions?: 'on' | 'off';
   readonly yes?: boolean;
   readonly json?: boolean;
 }
@@ -46,7 +44,6 @@ export const UPKEEP_OPTIONS = [
   'listProfiles',
   'showProfile',
   'deleteProfile',
-  'questions',
 ] as const;
 
 function printImports(register: Register, imports: readonly ImportEntry[]): void {
@@ -140,7 +137,7 @@ function runListProfiles(register: Register, { json }: UpkeepOptions): void {
 }
 
 export function runUpkeep(register: Register, options: UpkeepOptions): void {
-  const { showProfile, deleteProfile, questions } = options;
+  const { showProfile, deleteProfile } = options;
   const report = (json: unknown, text: string): void => {
     if (options.json === true) printJson(json);
     else for (const line of text.trimEnd().split('\n')) printLine(line);
@@ -153,11 +150,5 @@ export function runUpkeep(register: Register, options: UpkeepOptions): void {
   } else if (deleteProfile !== undefined) {
     deleteSavedProfile(register, deleteProfile);
     report({ deleted: deleteProfile }, 'Deleted. The files that it has read keep their values.');
-  } else if (questions !== undefined) {
-    const asksBeforeImport = questions === 'on';
-    changeSettings(register, { asksBeforeImport });
-    logCommand(register, 'billing_setSchedule', 'asksBeforeImport');
-    const effect = asksBeforeImport ? 'stop a file until you answer' : 'are only noted';
-    report({ asksBeforeImport }, `Guesses and implausible values ${effect}.`);
   } else runListProfiles(register, options);
 }

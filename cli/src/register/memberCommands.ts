@@ -1,5 +1,4 @@
 // The subcommands of `busbar members`: each opens the register, calls it and prints.
-import { readSetting } from '../../../community/src/register/settingTable.js';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -46,6 +45,7 @@ import {
 import { listMembers, type Member } from '../../../community/src/register/members.js';
 import { normaliseName } from '../../../community/src/register/normaliseName.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';
+import { deleteSetAside, listSetAside } from '../../../community/src/office/setAside.js';
 import {
   type Retention,
   readRetention,
@@ -99,13 +99,11 @@ export async function runMemberImport(file: string, options: ImportOptions): Pro
   const list = readMemberList(file, { ...options, ...context });
   const merge = (register: Register) =>
     register.transact(() => {
-      const asksBeforeImport = readSetting(register, 'asksBeforeImport');
       const preview = register.rehearse(() => applyList(register, list));
-      const passed = asksBeforeImport ? 0 : list.doubts.length;
-      const isAccepted = preview.warnings.length === passed || options.yes === true;
+      const isAccepted = preview.warnings.length === 0 || options.yes === true;
       const imported = preview.errors.length === 0 && isAccepted && options.dryRun !== true;
-      const isChosen = options.column !== undefined && (asksBeforeImport || list.isRemembered);
-      if (imported && (options.remember ?? isChosen)) saveMapping(register, list);
+      if (imported && (options.remember ?? options.column !== undefined))
+        saveMapping(register, list);
       return { imported, ...(imported ? applyList(register, list) : preview) };
     });
   const result = await useRegister(options.dir, merge, { create: true });
@@ -238,6 +236,9 @@ async function listRemains(register: Register, member: Member, erasure: Erasure,
       ? []
       : ["the other members' values in the source files, as extracts"]),
     ...backups,
+    ...listSetAside(register).map(
+      (folder) => `the folder ${folder}, which was set aside: --delete-set-aside deletes it`,
+    ),
     ...listCopies(register),
     ...listInvitations(register, member),
     ...erasure.originals.map((path) => `the imported file ${path}, until you delete it`),
@@ -254,17 +255,16 @@ async function listRemains(register: Register, member: Member, erasure: Erasure,
 
 export const runMemberErase = (
   who: string,
-  options: Options & { readonly yes?: boolean; readonly force?: boolean },
+  options: Options & Partial<Record<'yes' | 'force' | 'deleteSetAside', boolean>>,
 ): Promise<void> =>
   useRegister(options.dir, async (register) => {
     const member = selectMember(register, who);
     const erased = options.yes === true;
     const obstacles = listObstacles(register, member).map(({ reason }) => formatEnglish(reason));
     const erasure = erased
-      ? eraseMember(register, member, options.force, {
-          skipsDelays: !readSetting(register, 'delaysErasure'),
-        })
+      ? eraseMember(register, member, options.force)
       : previewErasure(register, member);
+    if (erased && options.deleteSetAside === true) deleteSetAside(register);
     const { points, days, sourceFiles, profiles } = erasure;
     const remains = await listRemains(register, member, erasure, erased);
     const { number } = member;

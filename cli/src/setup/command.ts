@@ -3,10 +3,10 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { setBackupFolder } from '../../../community/src/backups/folder.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import { backUpIfDue, listBackups } from '../../../community/src/backups/backUp.js';
 import { showPage } from '../../../operator/src/connection/showPage.js';
 import { createSignUpLink, listOperators } from '../../../community/src/access/operators.js';
@@ -29,11 +29,11 @@ import { createFirstCode, readOptionalCode } from '../../../community/src/recove
 import { takeNewerCopy } from '../../../launcher/src/setup/takeCopy.js';
 import { askAnswers, askYesOrNo, canAsk, type GivenAnswers } from './questions.js';
 import { checkReach, ping } from '../../../community/src/office/reach.js';
+import { applyBackups, checkNewBackups } from './backups.js';
 import { printReport, type SetUpReport } from './report.js';
 import {
   finishRestore,
   isRestoreUnfinished,
-  readOwnGenesis,
   restoreCommunity,
 } from '../../../launcher/src/setup/restore.js';
 import { runNodes } from '../../../launcher/src/setup/runNodes.js';
@@ -43,7 +43,8 @@ import { belongsToRun } from '../../../operator/src/startAdvice.js';
 
 export interface SetUpOptions
   extends GivenAnswers,
-    Pick<NewCommunity, 'language' | 'from' | 'url' | 'backups' | 'host'> {
+    Pick<NewCommunity, 'language' | 'from' | 'url' | 'host'> {
+  readonly backups?: string | undefined;
   readonly dir?: string;
   readonly interval?: number;
   readonly port?: number;
@@ -116,8 +117,7 @@ async function restore(dir: string, file: string, options: SetUpOptions): Promis
 }
 
 /** Returns whether the public address has changed, which a running node must be restarted for. */
-function applyPlaces(config: string, { url, backups }: SetUpOptions): boolean {
-  if (backups !== undefined) setBackupFolder(config, backups);
+function applyUrl(config: string, { url }: SetUpOptions): boolean {
   return editNodeFile(config, (file) => {
     if (url === undefined || file.console?.url === parseUrl(url)) return;
     file.console = { ...file.console, url: parseUrl(url) };
@@ -131,12 +131,8 @@ async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpR
   if (options.erasures !== undefined && options.restore === undefined)
     throw new ProtocolError('USAGE', '--erasures applies only together with --restore');
   const keys = readOptionalCode(options.recoveryCode);
-  if (keys !== undefined && options.restore === undefined && !isRestoreUnfinished(dir))
-    throw new ProtocolError(
-      'USAGE',
-      '--recovery-code applies only to a restore: use busbar recover',
-    );
   if (options.restore === undefined && !existsSync(config)) {
+    checkNewBackups(options);
     await create(dir, options);
     return 'created';
   }
@@ -238,7 +234,8 @@ export async function runSetUp(options: SetUpOptions, { isRecovered = false } = 
     throw new ProtocolError('CONFIG', 'neither systemd nor launchd answers: use --no-service');
   const found = await prepareFolder(dir, options);
   const origin = isRecovered ? 'restored' : found;
-  const hasMoved = applyPlaces(config, options);
+  const hasMoved = applyUrl(config, options);
+  const firstCode = await applyBackups(config, options);
   const node = loadOptions(config);
   const chainId = toHex(readOwnGenesis(node).chainId);
   const isUp = async (): Promise<boolean> => (await ping(formatLocalUrl(node))).chainId === chainId;
@@ -246,6 +243,7 @@ export async function runSetUp(options: SetUpOptions, { isRecovered = false } = 
     const { name, log, removal } = service;
     const about = runs === 'service' ? { name, log, removal } : null;
     const result = { ...(await finish(dir, origin)), origin, runs, service: about };
+    result.recoveryCode ??= firstCode ?? null;
     if (options.json === true) printJson(result);
     else printReport(result);
     const open = options.open && options.json !== true;

@@ -2,7 +2,6 @@
 import { listHeld } from '../../../community/src/invoices/held.js';
 import { sumOf } from '../../../core/src/amount.js';
 import { printFixed, printMinimal } from '../../../core/src/decimal.js';
-import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { openCrypto } from '../../../platform/src/crypto/backend.js';
 import { wholeNumber } from '../../../operator/src/arguments.js';
@@ -87,14 +86,6 @@ export async function runInit(options: Options & SetUp): Promise<void> {
       `Days in ${zone}, intervals of ${intervalMs / 60_000} minutes, money in ${currency}.`,
     );
     printFallback(settings);
-    if (settings.closedDays === 'correct')
-      printLine('If a price or share changes for closed days, the next run corrects them.');
-    if (settings.onDifference === 'stop')
-      printLine('A close stops if it would bill other shares than the DSO booked.');
-    if (settings.roundsFromDay !== undefined)
-      printLine(
-        `From ${formatDay(settings.roundsFromDay)}, values are rounded for the public sums.`,
-      );
   });
 }
 

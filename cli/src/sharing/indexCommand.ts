@@ -1,8 +1,6 @@
 // `busbar sharing index`: shows how a price file is read, asks where that is set up, and publishes.
 import { readClock } from '../../../bills/src/calendar.js';
 import { logCommand } from '../../../community/src/access/auditLog.js';
-import type { Register } from '../../../community/src/register/database.js';
-import { readSetting } from '../../../community/src/register/settingTable.js';
 import { readSettings, type Settings } from '../../../community/src/register/settings.js';
 import { openBooks } from '../../../community/src/sharing/books.js';
 import {
@@ -72,10 +70,8 @@ function listLines(found: Understanding, preview: IndexPreview, settings: Settin
   ];
 }
 
-/** Without the setting, nobody is asked, and the preview's doubts are only warnings. */
-async function confirm(register: Register, preview: IndexPreview, options: IndexOptions) {
-  const asksBeforeImport = readSetting(register, 'asksBeforeImport');
-  if (!asksBeforeImport || preview.fresh + preview.correctable === 0) return;
+async function confirm(preview: IndexPreview, options: IndexOptions) {
+  if (preview.fresh + preview.correctable === 0) return;
   const asks = options.yes !== true && options.json !== true;
   const answer = asks ? await confirmed('Type yes to publish these prices: ') : undefined;
   if (answer === false) throw new ProtocolError('USAGE', 'nothing was published');
@@ -110,7 +106,7 @@ export async function runIndex(name: string, file: string, options: IndexOptions
     }
     const correct = options.correct === true;
     checkConflicts(comparison, correct);
-    await confirm(register, seen, options);
+    await confirm(seen, options);
     const result = await publishIndex(register, await openCentre(options), series.parts, {
       correct,
     });

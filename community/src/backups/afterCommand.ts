@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { useRegister } from '../office/openRegister.js';
-import { isContinuous, isRestoreUnfinished } from './claim.js';
+import { isFollowed, isRestoreUnfinished } from './claim.js';
 import { saveContinuous } from './continuous.js';
 
 /** Whoever backs up for longer is the running node, which saves the change next. */
@@ -16,7 +16,7 @@ export async function backUpChanges(dir: string): Promise<ProtocolError | undefi
   const config = join(dir, 'node.toml');
   const wish = { what: 'changes', maxWaitMs: MAX_WAIT_MS } as const;
   try {
-    if (!existsSync(config) || !isContinuous(loadOptions(config))) return undefined;
+    if (!existsSync(config) || !isFollowed(config, loadOptions(config))) return undefined;
     if (isRestoreUnfinished(dir)) return undefined;
     await useRegister(dir, (register) => saveContinuous({ config, register }, wish));
     return undefined;

@@ -2,7 +2,8 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { useRegister } from '../office/openRegister.js';
+import { hasRegister, useRegister } from '../office/openRegister.js';
+import type { Register } from '../register/database.js';
 import { type SaveWish, saveContinuous } from './continuous.js';
 import { CHECKING_REGISTER, type FollowerSetup, type WorkerReport } from './workerMessages.js';
 
@@ -25,9 +26,10 @@ function onProgress(step: string): void {
 port.on('message', async (what: SaveWish['what'] | null) => {
   if (what === null) return port.close();
   try {
-    await useRegister(dir, (register) =>
-      saveContinuous({ config, register, onProgress }, { what, maxWaitMs: MAX_WAIT_MS }),
-    );
+    const save = (register: Register) =>
+      saveContinuous({ config, register, onProgress }, { what, maxWaitMs: MAX_WAIT_MS });
+    // A console creates its register only after its first start.
+    if (hasRegister(dir)) await useRegister(dir, save, { isUnmigrated: what === 'unmigrated' });
     send({ kind: 'saved' });
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;

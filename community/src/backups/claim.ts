@@ -14,12 +14,16 @@ import {
 } from '../../../node/src/backup/state.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { makeDirectory } from '../../../platform/src/directory.js';
-import { checkedBefore } from '../../../node/src/process/checkedGenesis.js';
-import { readGenesisFile } from '../../../node/src/process/genesisFile.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
+import { locateRegister } from '../register/database.js';
 
-export const isContinuous = (options: NodeOptions): boolean =>
-  options.console?.continuousBackups === true;
+/**
+ * Whether the node has a register, whose changes and blocks are then backed up as they happen. The
+ * node of a demo makes only the restore points that release its documents.
+ */
+export const isFollowed = (config: string, { console: site, keys }: NodeOptions): boolean =>
+  !keys.allowPlain && (site !== undefined || existsSync(locateRegister(dirname(config)).database));
 
 /** Marks a restored folder whose node has not yet been told from which height it may sign. */
 export const RESTORED = 'restore.part';
@@ -35,8 +39,7 @@ export const createPrefix = (options: NodeOptions): string =>
   `busbar-${toHex(readKeyInfo(keyFileOf(options)).publicKey).slice(0, 8)}-`;
 
 export function locateRepository(config: string, options = loadOptions(config)): string {
-  const { dataDir, genesis = join(dataDir, 'genesis.json') } = options;
-  const { chainId } = readGenesisFile(genesis, { checkedBefore: checkedBefore(dataDir) });
+  const { chainId } = readOwnGenesis(options);
   const name = `${createPrefix(options)}${toHex(chainId).slice(0, 8)}`;
   return join(locateFolder(config, options), name);
 }
@@ -56,14 +59,14 @@ export function updateClaim(config: string, options = loadOptions(config)): Clai
   return present(findState(dataDir, 'claim'), 'the claim was just written');
 }
 
-export function findDevice(path: string): number {
+function findDevice(path: string): number {
   return existsSync(path) ? statSync(path).dev : findDevice(dirname(path));
 }
 
 /** On a restored machine, a folder without the repository may be an empty mount point. */
 export function expectEarlierBackups(config: string): void {
   const options = loadOptions(config);
-  if (!isContinuous(options) || options.console?.backups === undefined) return;
+  if (options.console?.backups === undefined) return;
   const isMounted = !['/', options.dataDir]
     .map(findDevice)
     .includes(findDevice(locateFolder(config, options)));
@@ -74,7 +77,6 @@ export function expectEarlierBackups(config: string): void {
 /** The operator's word that the folder is the right one, though it is empty or somebody else's. */
 export function acceptFolder(config: string): void {
   const options = loadOptions(config);
-  if (!isContinuous(options)) return;
   const { dataDir } = options;
   const claim = updateClaim(config, options);
   // What a newer run has written stays beside this machine's, until the chain has passed it.

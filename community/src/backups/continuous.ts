@@ -34,7 +34,7 @@ import { locateBackupErasures } from '../register/erasureList.js';
 import type { Office } from '../register/office.js';
 import { listKeptGroups } from '../register/sources.js';
 import { isDateTrusted } from '../register/trustedDate.js';
-import { isContinuous, isRestoreUnfinished, locateRepository, updateClaim } from './claim.js';
+import { isRestoreUnfinished, locateRepository, updateClaim } from './claim.js';
 import { shortenLog, storeDatabase } from './database.js';
 import { holdLock, listFilesBeside, recordBackup } from './register.js';
 import {
@@ -53,8 +53,11 @@ import { CHECKING_REGISTER } from './workerMessages.js';
 export type BackupOffice = Pick<Office, 'config' | 'register' | 'onProgress'>;
 
 export interface SaveWish {
-  /** `changes` saves what has changed; `due` also makes the day's restore point. */
-  readonly what: 'changes' | 'due' | 'point';
+  /**
+   * `changes` saves what has changed; `due` also makes the day's restore point. `unmigrated` makes
+   * one of a register that may have the tables of an earlier release.
+   */
+  readonly what: 'changes' | 'due' | 'point' | 'unmigrated';
   /** Reads everything back first. Otherwise that happens once a week, when it is `due`. */
   readonly isChecked?: boolean;
   /** How long to wait for another backup. */
@@ -130,7 +133,6 @@ const locatePoint = ({ repository }: Pick<Claim, 'repository'>, madeMs: number):
 
 /** For a restored machine: where its first save will keep the folder's newest register. */
 export function findNewestPoint(config: string): { point: string; madeMs: number } | undefined {
-  if (!isContinuous(loadOptions(config))) return undefined;
   const claim = { repository: locateRepository(config) };
   const madeMs = findManifest(join(claim.repository, LATEST))?.madeMs;
   return madeMs === undefined ? undefined : { point: locatePoint(claim, madeMs), madeMs };
@@ -187,13 +189,13 @@ async function keepForeignLatest({ office, claim, saving }: Session): Promise<vo
     recordBackup(office.register, point, 'IGNORE');
 }
 
-async function savePoint(session: Session, madeMs: number): Promise<void> {
+async function savePoint(session: Session, madeMs: number, { what }: SaveWish): Promise<void> {
   const { office, claim, saving } = session;
   const path = locatePoint(claim, madeMs);
   // The point stays small, and its record begins the log that the next saves add to.
   shortenLog(office.register, 0);
   recordBackup(office.register, path, 'REPLACE');
-  const held = listHeld(office.register);
+  const held = what === 'unmigrated' ? undefined : listHeld(office.register);
   // The register is read first, so the blocks hold every run that it knows as closed.
   let manifest: Manifest;
   try {
@@ -206,7 +208,7 @@ async function savePoint(session: Session, madeMs: number): Promise<void> {
     throw error;
   }
   await saving.commit(join(claim.repository, LATEST), manifest);
-  releaseHeld(office.register, held);
+  if (held !== undefined) releaseHeld(office.register, held);
 }
 
 /** After a new point has written again what it could. Returns how many points are lost. */
@@ -242,7 +244,7 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
   // A point after a failure releases the runs that were closed meanwhile.
   const isDue = wish.what === 'due' && (isDayOver || needsRetry(dataDir));
   const needsCopy = findState(dataDir, 'log')?.needsCopy === true;
-  const wantsPoint = wish.what === 'point' || isDue || isChecked;
+  const wantsPoint = wish.what === 'point' || wish.what === 'unmigrated' || isDue || isChecked;
   if (!wantsPoint && !needsCopy && stamp === state.stamp) return undefined;
   const onChunk = (): void => onProgress?.('backup', 0, 1);
   // A change that the stamp has seen may not be committed yet. A long import is no hanging disk.
@@ -259,7 +261,7 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
     : 0;
   if (wantsPoint) {
     state = { ...state, invitationMs: findInvitationMs(config) };
-    await savePoint(session, madeMs);
+    await savePoint(session, madeMs, wish);
   } else if (await saveChanges(session, needsCopy)) {
     writeState(dataDir, 'saved', { ...state, stamp });
     return undefined;

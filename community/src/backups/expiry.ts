@@ -1,6 +1,7 @@
-// Deletes the backups that still hold blocks which have expired (docs/operators/backup.md). The
-// repository in use needs none of this, because its two copies of the store are replaced daily.
-import { rmSync, statSync } from 'node:fs';
+// Deletes the backups that still hold blocks which have expired, and the daily files of earlier
+// releases (docs/operators/backup.md). The repository in use needs none of this, because its two
+// copies of the store are replaced daily.
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { CHUNKS, findManifest } from '../../../node/src/backup/manifest.js';
 import { DAY_MS } from '../../../core/src/time.js';
@@ -8,11 +9,11 @@ import { KEEP_REPLACED_MS, removeBackup } from './continuous.js';
 import { LATEST, listChains, listStoreCopies, CHAIN } from '../../../node/src/backup/repository.js';
 import { type NodeOptions, loadOptions } from '../../../node/src/config.js';
 import type { Office } from '../register/office.js';
-import { type TakeFile, readPack } from '../../../node/src/backup/pack.js';
-import { backUpCommunity, listBackups, listWholeFiles } from './backUp.js';
-import { decryptFile } from '../../../node/src/backup/encryptedFile.js';
+import { backUpCommunity, listBackups } from './backUp.js';
+import { findClosedLock } from '../../../node/src/backup/lock.js';
+import { parseStamp } from './rotation.js';
 import { holdLock } from './register.js';
-import { isContinuous, locateRepository } from './claim.js';
+import { createPrefix, locateRepository } from './claim.js';
 import { isDateTrusted } from '../register/trustedDate.js';
 import { listPointPaths } from '../../../node/src/backup/findSource.js';
 import { toldBy } from '../../../bills/src/statement/known.js';
@@ -32,12 +33,30 @@ interface Dated {
 async function fetchLimitMs({ client }: Office): Promise<number | undefined> {
   const { days, due, hold, firstHeight, firstTime } = await client.call('chain_retention', {});
   if (Number(days) === 0 || Number(firstHeight) <= 1) return undefined;
-  // With a damaged store or a failing disk, only an old backup may restore.
-  const { degraded } = await client.call('node_status', {});
-  if (degraded.some((code) => ['STORE_DAMAGED', 'BACKUP_FAILING'].includes(code))) return undefined;
   const { aheadMs } = toldBy(await client.call('chain_parameters', {})).community;
   const droppedMs = Math.min(...[due, hold.since, firstTime].map(Number));
   return droppedMs + Number(days) * DAY_MS + Number(aheadMs);
+}
+
+function listWholeFiles(folder: string, options: NodeOptions): Dated[] {
+  const form = new RegExp(`^${createPrefix(options)}([-0-9T.]{23}Z)\\.backup$`);
+  return (existsSync(`${folder}/`) ? readdirSync(folder) : []).flatMap((name) => {
+    const madeMs = parseStamp(form.exec(name)?.[1] ?? '');
+    return Number.isNaN(madeMs) ? [] : [{ path: join(folder, name), madeMs }];
+  });
+}
+
+/** Earlier releases kept their daily files for this long. */
+const DAILY_FILES_MS = 183 * DAY_MS;
+
+/** The daily files of earlier releases that are too old, or less secret than the backups now. */
+function listDailyFiles({ config, register }: Office, options: NodeOptions): Dated[] {
+  const isEncrypted = findClosedLock(options.dataDir) !== undefined;
+  return listWholeFiles(dirname(locateRepository(config, options)), options).filter(
+    ({ path, madeMs }) =>
+      register.get('SELECT 1 FROM backups WHERE path = ?', path) !== undefined &&
+      (isEncrypted || register.now() - madeMs > DAILY_FILES_MS),
+  );
 }
 
 /** Whole files, and repositories that are out of use, here and in the default folder. */
@@ -45,14 +64,10 @@ function listOthers(config: string, options: NodeOptions): Dated[] {
   const repository = locateRepository(config, options);
   const folders = new Set([dirname(repository), resolve(dirname(config), 'backups')]);
   return [...folders].flatMap((folder) => {
-    const files = listWholeFiles(folder, options).map(({ name, madeMs }) => ({
-      path: join(folder, name),
-      madeMs,
-    }));
+    const files = listWholeFiles(folder, options);
     const path = join(folder, basename(repository));
     const madeMs = findManifest(join(path, LATEST))?.madeMs;
-    const isInUse = path === repository && isContinuous(options);
-    return madeMs === undefined || isInUse ? files : [...files, { path, madeMs }];
+    return madeMs === undefined || path === repository ? files : [...files, { path, madeMs }];
   });
 }
 
@@ -67,32 +82,25 @@ async function listReplaced(repository: string): Promise<Dated[]> {
   return found;
 }
 
-/** Throws FILE_FORMAT. */
-function checkWholeFile(file: string, { dataDir }: NodeOptions): Promise<void> {
-  const skip: TakeFile = async (_, content) => {
-    for await (const _part of content);
-  };
-  return readPack(file, skip, decryptFile(file, { dataDir }));
-}
-
 /** Deletes nothing until the newest backup has been read back. Throws as `backUpCommunity`. */
 export async function expireBackups(office: Office): Promise<void> {
   const { config, register } = office;
-  const limitMs = await fetchLimitMs(office);
-  if (limitMs === undefined || !isDateTrusted(register)) return;
   const options = loadOptions(config);
-  const { folder, backups } = listBackups(office);
+  const { backups, continuous } = listBackups(office);
   const [newest] = backups;
-  if (newest === undefined) return;
+  if (newest === undefined || continuous.problem || !isDateTrusted(register)) return;
+  // With a damaged store, only an old backup may restore.
+  if ((await office.client.call('node_status', {})).degraded.includes('STORE_DAMAGED')) return;
+  const limitMs = (await fetchLimitMs(office)) ?? Number.NEGATIVE_INFINITY;
   const isOlder = (graceMs: number) => (one: Dated) =>
     one.madeMs < Math.min(limitMs - graceMs, newest.madeMs - DAY_MS);
   const expired = [
+    ...listDailyFiles(office, options),
     ...listOthers(config, options).filter(isOlder(GRACE_MS)),
     ...(await listReplaced(locateRepository(config, options))).filter(isOlder(KEEP_REPLACED_MS)),
   ];
   if (expired.length === 0) return;
-  if (isContinuous(options)) await backUpCommunity(office, { isChecked: true });
-  else await checkWholeFile(join(folder, newest.name), options);
+  await backUpCommunity(office, { isChecked: true });
   await holdLock(register.dir, async () => {
     for (const { path } of expired) {
       const points = statSync(path, { throwIfNoEntry: false })?.isDirectory()

@@ -1,12 +1,13 @@
-// Runs beside a node with continuous backups: it watches the register and the node's files, and has
+// Runs beside a node that has a register: it watches the register and the node's files, and has
 // a thread save them within seconds of a change, at least daily, and at a clean stop. The node's
 // thread never waits for that thread, and never touches the backup disk here.
-import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { findState, needsRetry, noteProblem, writeState } from '../../../node/src/backup/state.js';
-import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
-import { isContinuous, isRestoreUnfinished, updateClaim } from './claim.js';
+import { findOptionsFile, loadOptions, type NodeOptions } from '../../../node/src/config.js';
+import { isFollowed, isRestoreUnfinished, updateClaim } from './claim.js';
+import type { SaveWish } from './continuous.js';
 import { computeStamp } from './stamp.js';
 import type { FollowerSetup, WorkerReport } from './workerMessages.js';
 
@@ -44,17 +45,27 @@ export class BackupFollower {
 
   /** Call it before the node starts: the claim that it leaves tells the node to log its blocks. */
   static prepare(file: string, options: NodeOptions): BackupFollower | undefined {
-    const config = resolve(existsSync(`${file}/`) ? join(file, 'node.toml') : file);
+    const config = resolve(findOptionsFile(file));
     if (isRestoreUnfinished(dirname(config))) return undefined;
     try {
       if (findState(options.dataDir, 'problem')?.kind === 'hanging')
         writeState(options.dataDir, 'problem', undefined);
-      if (isContinuous(options)) updateClaim(config, options);
+      if (isFollowed(config, options)) updateClaim(config, options);
       else if (findState(options.dataDir, 'claim')) writeState(options.dataDir, 'claim', undefined);
     } catch {
       // The node's start fails for the same file or disk, and explains it.
     }
-    return isContinuous(options) ? new BackupFollower(config, options) : undefined;
+    return isFollowed(config, options) ? new BackupFollower(config, options) : undefined;
+  }
+
+  /** Makes a restore point before a start migrates anything. A failing disk stops no start. */
+  async saveUnmigrated(): Promise<void> {
+    const saving = this.#save('unmigrated', '');
+    while (this.#saving !== undefined && this.#quietTicks < HANGING_TICKS) {
+      await Promise.race([saving, pause(TICK_MS, undefined, { ref: false })]);
+      if (!this.#isChecking) this.#quietTicks += 1;
+    }
+    if (this.#saving !== undefined) noteProblem(this.#dataDir, { kind: 'hanging' });
   }
 
   start(log: Log): void {
@@ -110,7 +121,7 @@ export class BackupFollower {
     this.#thread = undefined;
   }
 
-  #save(what: 'changes' | 'due', stamp: string): Promise<void> {
+  #save(what: SaveWish['what'], stamp: string): Promise<void> {
     const url = new URL('./backupWorker.js', import.meta.url);
     const resourceLimits = { maxYoungGenerationSizeMb: 8 };
     this.#thread ??= new Worker(url, { workerData: this.#setup, resourceLimits });

@@ -6,7 +6,6 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { isOpeningHeader, namesMembers } from '../ledger/openingList.js';
 import type { Register } from '../register/database.js';
-import { readSetting } from '../register/settingTable.js';
 import {
   type Entry,
   type EntryState,
@@ -253,8 +252,7 @@ export function importStatement(register: Register, options: ImportOptions): Imp
   if (table !== undefined && isProposed(table)) {
     if (isOpeningHeader(table.header) && namesMembers(table.header))
       throw createFileError(table, explain('errors.bankFile.openings'));
-    if (table.source === 'guess' || readSetting(register, 'asksWhenUnsure'))
-      throw createFileError(table, explain('errors.bankFile.unconfirmed'));
+    throw createFileError(table, explain('errors.bankFile.unconfirmed'));
   }
   const contents = readBankFile(register, opened, options.currency);
   return register.transact(() => recordFile(register, contents, options));

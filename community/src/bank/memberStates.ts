@@ -135,5 +135,5 @@ export function listMemberStates(register: Register, filter: StateFilter = {}): 
   ) as MemberStates['counts'];
   const rows = found.slice(offset, offset + limit).map(({ row }) => row);
   const items = found.flatMap((account) => account.items);
-  return { rows, total: found.length, counts, ...tallyOwed(register, items) };
+  return { rows, total: found.length, counts, ...tallyOwed(items) };
 }

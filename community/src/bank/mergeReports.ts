@@ -3,7 +3,6 @@
 import { sumCents } from '../../../formats/src/bank/cents.js';
 import { createTransaction } from '../../../formats/src/bank/transaction.js';
 import type { Register } from '../register/database.js';
-import { readSetting } from '../register/settingTable.js';
 import {
   compareReports,
   isBare,
@@ -91,8 +90,18 @@ function loadReports(register: Register, firstDay: number, lastDay: number): Sto
 function createMerger(register: Register, added: readonly Entry[]) {
   const ids = new Set(added.map(({ id }) => id));
   const days = added.map(({ day }) => day).sort((a, b) => a - b);
-  const load = (): Stored[] => loadReports(register, days[0] ?? 0, days.at(-1) ?? 0);
-  const trustsNames = !readSetting(register, 'asksWhenUnsure');
+  const own = { firstDay: days[0] ?? 0, lastDay: days.at(-1) ?? 0 };
+  const earlier = register.all<typeof own>(
+    "SELECT firstDay, lastDay FROM bank_imports WHERE kind = 'table' AND lastDay >= ?",
+    own.firstDay,
+  );
+  const isCovered = ({ id, day }: Entry): boolean =>
+    (ids.has(id) ? earlier : [own]).some((span) => span.firstDay <= day && day <= span.lastDay);
+  const load = (): Stored[] =>
+    loadReports(register, own.firstDay, own.lastDay).map((one) => ({
+      ...one,
+      isCovered: isCovered(one),
+    }));
   const findOverlap =
     added[0] && isRecord(added[0]) ? createOverlapTest(register, added[0]) : undefined;
   const repeated = new Map<number, number>();
@@ -101,17 +110,19 @@ function createMerger(register: Register, added: readonly Entry[]) {
   function compare(a: Stored, b: Stored): number {
     if (!isCandidate(a, b)) return SCORE.different;
     const overlap = isRecord(a) && isRecord(b) ? findOverlap?.(a, b) : undefined;
-    const score = compareReports(a, b, { overlap, trustsNames });
+    const score = compareReports(a, b, overlap);
     return a.bankAccount === b.bankAccount || score >= SCORE.same ? score : SCORE.different;
   }
 
   function findPairs(least: number, areParts: boolean): Map<Stored, Stored> {
     const all = load().filter(({ id }) => !settled.has(id));
-    const own = all.filter(({ id, parent }) => ids.has(id) && (parent !== undefined) === areParts);
+    const fresh = all.filter(
+      ({ id, parent }) => ids.has(id) && (parent !== undefined) === areParts,
+    );
     const known = all.filter(({ id }) => !ids.has(id));
     // Ids and balances prove a repeat, whichever of several equal candidates is taken.
-    const takesFirst = least !== SCORE.same || trustsNames;
-    return findRepeats(own, known, { compare, least, takesFirst });
+    const takesFirst = least !== SCORE.same;
+    return findRepeats(fresh, known, { compare, least, takesFirst });
   }
 
   function mergePairs(least: number): void {

@@ -1,9 +1,8 @@
-// The items that each debit or payout settles. With `billsByMember` one order takes all of a
+// The items that each debit or payout settles. One order takes all of a
 // member's items in its file (docs/operators/bank.md).
 import type { Item } from '../ledger/entries.js';
 import type { Register } from '../register/database.js';
 import type { RegisterExtension } from '../register/extension.js';
-import { readSetting } from '../register/settingTable.js';
 
 export interface OrderPart {
   readonly item: string;
@@ -46,14 +45,10 @@ type Grouped = Pick<Item, 'member' | 'kind'> & { readonly run: number | undefine
  * first: the order is named after that one, so a restored register that lacks any of them notices.
  * A requested payout stays alone, because its text shows that its points were paid.
  */
-export function groupOrders<Open extends Grouped>(
-  register: Register,
-  items: readonly Open[],
-): Open[][] {
-  const billsByMember = readSetting(register, 'billsByMember');
+export function groupOrders<Open extends Grouped>(items: readonly Open[]): Open[][] {
   const groups = new Map<number | Open, Open[]>();
   for (const item of items) {
-    const key = billsByMember && item.kind !== 'payout' ? item.member : item;
+    const key = item.kind !== 'payout' ? item.member : item;
     const others = groups.get(key) ?? [];
     groups.set(key, item.run === undefined ? [...others, item] : [item, ...others]);
   }

@@ -10,16 +10,11 @@ export interface Report extends Transaction, Partial<Omit<Entry, keyof Transacti
   readonly order?: string | undefined;
   /** The bank file that it, or its order, names. */
   readonly batch?: number | undefined;
+  /** Whether its day lies in the span of the file that it is compared with. */
+  readonly isCovered?: boolean;
 }
 
 export type Verdict = 'same' | 'ask' | 'different';
-
-export interface Context {
-  /** What the balances say, if both reports are entries of statements. */
-  readonly overlap?: Verdict | undefined;
-  /** With questions turned off, a name counts as much as an IBAN. */
-  readonly trustsNames?: boolean;
-}
 
 export const SCORE = { different: 0, ask: 1, same: 2, sameById: 3, sameByBalances: 4 } as const;
 
@@ -64,9 +59,17 @@ const isQuotedIn: Test = (a, b) =>
   (a.format === 'csv' || !differ(a.name, b.name)) &&
   a.text.split(' / ').every((cell) => ` ${b.text} `.includes(` ${cell} `));
 
-/** A CSV export may give the value date, or the day of the payer's order, for the booking day. */
-const mayBeShifted: Test = (a, b) =>
-  (a.format === 'csv') !== (b.format === 'csv') && isNear(a, b) && !a.order && !b.order;
+/**
+ * A CSV export may give the value date, or the day of the payer's order, for the booking day. Two
+ * exports are suspect only where one covers the day of the other's payment, and yet lacks it.
+ */
+function mayBeShifted(a: Report, b: Report, sharesAny: boolean): boolean {
+  const isLikely = sharesAny && isNear(a, b);
+  if (a.format !== 'csv' || b.format !== 'csv')
+    return (a.format === 'csv' || b.format === 'csv') && isLikely && !a.order && !b.order;
+  if (differ(a.entryId, b.entryId)) return false;
+  return Boolean(isLikely ? a.isCovered || b.isCovered : a.isCovered && b.isCovered);
+}
 
 /** Tells a payment of a batch from an equal booking, such as the same member's own transfer. */
 function isBesideBatch(one: Report, other: Report): boolean {
@@ -108,37 +111,36 @@ const listSigns = (a: Report, b: Report) => ({
 });
 
 /** Without an id, two of day, details and balance make one payment, and one makes a question. */
-function weighSigns(a: Report, b: Report, signs: ReturnType<typeof listSigns>, context: Context) {
-  if (context.overlap === 'same') return SCORE.sameByBalances;
-  if (context.overlap === 'ask')
-    return signs.copy || b.format !== '053' ? SCORE.ask : SCORE.different;
+function weighSigns(a: Report, b: Report, signs: ReturnType<typeof listSigns>, overlap?: Verdict) {
+  if (overlap === 'same') return SCORE.sameByBalances;
+  if (overlap === 'ask') return signs.copy || b.format !== '053' ? SCORE.ask : SCORE.different;
   if (signs.detailId || signs.entryId || signs.order) return SCORE.sameById;
   if (differ(a.batch, b.batch) || isBesideBatch(a, b) || isBesideBatch(b, a))
     return SCORE.different;
   const sharesAny = signs.reference || signs.iban || signs.name || (signs.text && isDescribed(a));
-  if (!signs.day) return sharesAny && mayBeShifted(a, b) ? SCORE.ask : SCORE.different;
+  if (!signs.day) return mayBeShifted(a, b, sharesAny) ? SCORE.ask : SCORE.different;
   if (!sharesAny && isDescribed(a) && isDescribed(b) && differ(a.entryId, b.entryId))
     return SCORE.different;
   // The balance of a statement, or the amount of a sum, leaves no room for a second payment.
   const hasBalance = !(isLoose(a) && isLoose(b));
   // A payer may pay twice on one day, and a notification shows only some of the day's payments.
   const showsWholeDay = a.format !== '054' || b.format !== '054';
-  const isOnePayer = showsWholeDay && (signs.iban || (signs.name && context.trustsNames));
+  const isOnePayer = showsWholeDay && signs.iban;
   // An erasure has left no details to compare.
   const hasDetails = signs.reference || signs.text || isOnePayer || b.reason === 'erased';
   return hasBalance || hasDetails ? SCORE.same : SCORE.ask;
 }
 
 /**
- * `a` is the newer report, and `b` the known one. The whole part of the result is a `SCORE`, and
- * its fraction ranks candidates by what they share.
+ * `a` is the newer report, and `b` the known one. `overlap` is what the balances say, if both are
+ * entries of statements. The whole part of the result is a `SCORE`, and its fraction
+ * ranks candidates by what they share.
  */
-export function compareReports(a: Report, b: Report, context: Context = {}): number {
-  if (a.cents !== b.cents || context.overlap === 'different') return SCORE.different;
+export function compareReports(a: Report, b: Report, overlap?: Verdict): number {
+  if (a.cents !== b.cents || overlap === 'different') return SCORE.different;
   // An earlier merge may have given a statement's entry the details of an equal payment.
-  if (contradict(a, b) && !(context.overlap === 'same' && shareEntryId(a, b)))
-    return SCORE.different;
+  if (contradict(a, b) && !(overlap === 'same' && shareEntryId(a, b))) return SCORE.different;
   const signs = listSigns(a, b);
-  const score = weighSigns(a, b, signs, context);
+  const score = weighSigns(a, b, signs, overlap);
   return score && score + Object.values(signs).reduceRight((rank, has) => (rank + +has) / 2, 0);
 }

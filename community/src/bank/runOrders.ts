@@ -39,14 +39,11 @@ const listByMember = (items: readonly RunItem[]): RunItem[][] =>
   [...groupByMember(items).values()].map((own) => own.reverse());
 
 /** A file holds one run or all that was open, and may have set off a member's two sides. */
-function findOrders(register: Register, entry: Entry, items: readonly RunItem[], run: number) {
+function findOrders(entry: Entry, items: readonly RunItem[], run: number) {
   const isAlong = (cents: bigint): boolean => haveSameSign(cents, entry.cents);
   return [items.filter((one) => one.run === run), items.filter((one) => one.run <= run)]
     .flatMap((some) => [
-      groupOrders(
-        register,
-        some.filter(({ cents }) => isAlong(cents)),
-      ),
+      groupOrders(some.filter(({ cents }) => isAlong(cents))),
       listByMember(some).filter((own) => isAlong(sumCents(own))),
     ])
     .find((orders) => sumOf(orders.map(sumCents)) === entry.cents);
@@ -57,13 +54,13 @@ export function listFittingRuns(register: Register, entry: Entry): number[] {
   const items = listRunItems(register, entry);
   const runs = [...new Set(items.map(({ run }) => run))].sort((a, b) => a - b);
   return runs.filter((run) =>
-    findOrders(register, entry, items, run)?.some((own) => own.some((one) => one.run === run)),
+    findOrders(entry, items, run)?.some((own) => own.some((one) => one.run === run)),
   );
 }
 
 /** Stores the orders, so that their returns are recognised. Undefined if the run does not fit. */
 export function matchRun(register: Register, entry: Entry, run: number): Outcome | undefined {
-  const orders = findOrders(register, entry, listRunItems(register, entry), run);
+  const orders = findOrders(entry, listRunItems(register, entry), run);
   if (orders === undefined || entry.isReturn) return undefined;
   for (const parts of orders) {
     const { item, member } = parts[0] as RunItem;

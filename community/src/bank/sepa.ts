@@ -221,7 +221,7 @@ function createFile(register: Register, kind: BatchKind, options: FileOptions): 
     const random = randomBytes(4).toString('hex').toUpperCase();
     const messageId = `BB${formatDay(findToday(register)).replaceAll('-', '')}${random}`;
     const readMandate = openMandates(register);
-    const orders = groupOrders(register, plan.items).map((items) => ({
+    const orders = groupOrders(plan.items).map((items) => ({
       items,
       mandate: readMandate(findPayee(register, (items[0] as OpenItem).member) as Payee),
     }));

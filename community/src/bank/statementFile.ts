@@ -33,7 +33,6 @@ import type { Transaction } from '../../../formats/src/bank/transaction.js';
 import { createFileError } from '../../../formats/src/files/fileError.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 import type { Register } from '../register/database.js';
-import { readSetting } from '../register/settingTable.js';
 import { type FileKind, listMappings } from './imports.js';
 import { listOwnIbans } from './ownAccounts.js';
 import type { StatementHead } from './statementChain.js';
@@ -121,10 +120,10 @@ function readHead(statement: CamtStatement, entries: readonly Transaction[]) {
 }
 
 /** The balances of a table that names only unknown accounts are not the community's. */
-function convertTable(register: Register, read: CsvEntries, ibans: readonly string[]): Report {
+function convertTable(read: CsvEntries, ibans: readonly string[]): Report {
   const { ownIbans: accounts, leftOut, statement } = read;
   const isOwn = accounts.length * ibans.length === 0 || accounts.some((one) => ibans.includes(one));
-  const isStatement = statement && isOwn && readSetting(register, 'checksTables');
+  const isStatement = statement && isOwn;
   const indexes = new Map(isStatement ? statement.lines.map((line, at) => [line, at]) : []);
   const payments = read.transactions.toSorted(
     (a, b) => (indexes.get(a.line) ?? 0) - (indexes.get(b.line) ?? 0),
@@ -200,7 +199,7 @@ export function readBankFile(
     const ibans = listOwnIbans(register);
     const read = readCsvEntries(table, table.mapping, { currency, nowMs, ibans });
     const { unbalancedLines, balanceCheck } = read;
-    const reports = [convertTable(register, read, ibans)];
+    const reports = [convertTable(read, ibans)];
     return { ...opened, kind: 'table', reports, rejections: [], unbalancedLines, balanceCheck };
   }
   const isOwnCurrency = createCurrencyTest(currency);

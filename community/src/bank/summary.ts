@@ -46,11 +46,8 @@ export const tally = (rows: readonly { readonly cents: bigint }[]): Tally => ({
   cents: sumCents(rows.map(({ cents }) => ({ cents: absCents(BigInt(cents)) }))),
 });
 
-export function tallyOwed(
-  register: Register,
-  items: readonly OpenItem[],
-): Pick<BankSummary, 'receivable' | 'payable'> {
-  const owed = listOwed(register, items);
+export function tallyOwed(items: readonly OpenItem[]): Pick<BankSummary, 'receivable' | 'payable'> {
+  const owed = listOwed(items);
   return {
     receivable: tally(owed.filter(({ cents }) => cents > 0n)),
     payable: tally(owed.filter(({ cents, member }) => cents < 0n && !isCentreId(member))),
@@ -70,12 +67,12 @@ export function summariseBank(register: Register, run?: number): BankSummary {
   );
   const returned = items.filter(({ state }) => state === 'returned');
   return {
-    ...tallyOwed(register, items),
+    ...tallyOwed(items),
     toCollect: tally(ready.filter(({ cents }) => cents > 0n)),
     toPayOut: tally(ready.filter(({ cents }) => cents < 0n)),
     byTransfer: count((item) => !isReady(item) && item.state !== 'inFile'),
     inFile: count(({ state }) => state === 'inFile'),
-    returned: { ...tally(returned), count: groupOrders(register, returned).length },
+    returned: { ...tally(returned), count: groupOrders(returned).length },
     overdue: count(({ state }) => state === 'overdue'),
     unmatched: entries?.unmatched ?? 0,
     toIssue: tally(register.all("SELECT cents FROM bank_entries WHERE state = 'due'")),

@@ -1,12 +1,12 @@
-// The register notes which payouts are still to be listed, so that an interruption loses none. With
-// continuous backups, a payout list leaves only once the backup holds its redemptions.
+// The register notes which payouts are still to be listed, so that an interruption loses none. A
+// payout list leaves only once the backup holds its redemptions.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { isContinuous } from '../backups/claim.js';
+import { isFollowed } from '../backups/claim.js';
 import { saveContinuous } from '../backups/continuous.js';
 import { hasRegister, useRegister } from '../office/openRegister.js';
 import { defineMeta, type Register } from '../register/database.js';
@@ -31,7 +31,7 @@ export interface PayoutHold {
 export async function openPayoutHold(dir: string | undefined): Promise<PayoutHold | undefined> {
   if (dir === undefined || !hasRegister(dir)) return undefined;
   const config = join(dir, 'node.toml');
-  const needsBackup = existsSync(config) && isContinuous(loadOptions(config));
+  const needsBackup = existsSync(config) && isFollowed(config, loadOptions(config));
   const update = (change: (references: string[]) => string[]): Promise<void> =>
     useRegister(dir, (register) =>
       register.transact(() => register.writeMeta(META, change(readUnlisted(register)))),

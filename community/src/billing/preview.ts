@@ -195,7 +195,7 @@ export function presentRehearsal(
       noName: rows.some(({ warnings }) => warnings.includes('noName')),
       gap: findings.some(({ kind }) => kind === 'gap'),
       provisional: findings.some(({ kind }) => kind === 'provisional'),
-      difference: rehearsal.stopsAtDifference === true && differences.length > 0,
+      difference: differences.length > 0,
     }),
   };
 }

@@ -31,7 +31,6 @@ import {
 } from './reissueCases.js';
 import { haveSameContent } from '../invoices/sameContent.js';
 import { listFeeLines } from '../../../bills/src/document/feeLines.js';
-import { readSetting } from '../register/settingTable.js';
 
 export const MAX_REASON_CHARS = 200;
 const MAX_NAMED_FINDINGS = 20;
@@ -179,8 +178,7 @@ function reissueCases(
       return work(reissuing, one);
     });
   };
-  const takesAll =
-    wish.run === undefined || wish.includesUnchanged || !readSetting(register, 'billsByMember');
+  const takesAll = wish.run === undefined || wish.includesUnchanged;
   const changed = takesAll ? cases : register.rehearse(() => mapCases(cases, dropUnchanged));
   const rows = mapCases(changed, (reissuing, one) =>
     createRow(one.member, reissueCase(reissuing, one)),

@@ -17,7 +17,7 @@ export interface ReissueWish extends ReissueConsent {
   readonly reason?: string | undefined;
   /** False only cancels. That is for one document of fees, because all energy must be billed. */
   readonly reissue?: boolean | undefined;
-  /** With `billsByMember`, a run's documents otherwise stay where nothing on them would change. */
+  /** A run's documents otherwise stay where nothing on them would change. */
   readonly includesUnchanged?: boolean | undefined;
   /** The ids of bank files that the bank will not execute. They are cancelled first. */
   readonly stoppedFiles?: readonly number[] | undefined;

@@ -35,6 +35,7 @@ import { showMailSettings } from '../register/mailSettings.js';
 import type { FailingJob } from './jobStates.js';
 import { listTroubledTies } from './tieOverview.js';
 import { findExpiryDelay } from './retention.js';
+import { listTasks } from './tasks.js';
 
 /** In the order of urgency. */
 const ATTENTION_KINDS = [
@@ -43,7 +44,7 @@ const ATTENTION_KINDS = [
   ...(['backupFailing', 'backupDamage'] as const),
   ...(['mailPassword', 'sourcePasswords', 'jobs', 'bankFiles'] as const),
   ...(['missingStatements', 'bankDifference', 'missingOrders'] as const),
-  ...(['suspended', 'unsent', 'retention'] as const),
+  ...(['suspended', 'unsent', 'retention', 'tasks'] as const),
   ...(['arrears', 'lowBalance', 'points'] as const),
   ...(['ties', 'noDetails', 'noMembers', 'joinRequests', 'votes', 'silent', 'gaps'] as const),
   ...(['inbox', 'edaRequests', 'edaPoints', 'edaRevoked', 'silentPoints'] as const),
@@ -111,6 +112,7 @@ async function inspectChain(office: Office, fault: Diagnosis | null): Promise<Fi
     lowBalance: homes.filter(({ cents }) => cents > 0n),
     points: await needsReconciling(office),
     retention: (await findExpiryDelay(office)) !== undefined,
+    tasks: (await listTasks(office)).tasks.length,
     parked: parked.periods.length,
     ...inspectNode(fault, machines),
     votes: votes.filter(({ ownVote, place }) => !ownVote && place !== 'nowhere').length,
@@ -148,8 +150,8 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
     notices: listNotices(register).map(({ member }) => member),
     mails: countTroubledMails(register),
     oldBackup: runs.length > 0 && backupAgeMs > OLD_BACKUP_MS,
-    backupFailing: continuous?.problem !== undefined,
-    backupDamage: continuous?.damage !== undefined,
+    backupFailing: continuous.problem !== undefined,
+    backupDamage: continuous.damage !== undefined,
     sameDisk: runs.length > 0 && isOnSameDisk && !hasRecentDownload(register),
   };
 }

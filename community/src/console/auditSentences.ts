@@ -3,8 +3,6 @@
 import { printFixed } from '../../../core/src/decimal.js';
 import { type Explanation, explain, type Reason } from '../../../messages/src/explanation.js';
 import type { AuditEntry } from '../access/auditLog.js';
-import { SWITCH_NAMES } from '../register/settingTable.js';
-import { explainSetting } from './missingSettings.js';
 
 type Action = Reason extends infer Key
   ? Key extends `errors.audit.${infer Name}`
@@ -29,7 +27,6 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   bank_file_download: /^file (?<file>\d+)$/,
   bank_file_cancel: /^file (?<file>\d+)$/,
   bank_file_confirm: /^file (?<file>\d+), executed: (?<state>\w+)$/,
-  bank_setNetting: /^(?<state>on|off)$/,
   bank_hold_lift: /^$/,
   bank_import: /^(?:(?<account>new) account)?$/,
   bank_withdraw: /^import (?<id>\d+)$/,
@@ -139,7 +136,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   reports_catchUp: /^$/,
   members_exportList: /^$/,
   retention_propose: /^centre (?<centre>\d+), others (?<others>\d+)$/,
-  rounding_set: /^(?<day>.+)$/,
+  settings_confirmTasks: /^$/,
   settings_save: /^(?<fields>.*)$/,
   settings_setPublicUrl: /^(?<address>.+)?$/,
   settings_setLogo: /^(?<state>\w+)$/,
@@ -165,10 +162,7 @@ function explainFields(list: string, points = '0'): Explanation[] {
   const entries = [...(list.match(/[\w=]+/g) ?? []), ...(points === '0' ? [] : ['points'])];
   return entries.map((entry) => {
     const [name = '', state] = entry.split('=');
-    const known = SWITCH_NAMES.find((one) => one === name);
-    const field = known
-      ? explainSetting(known).title
-      : explain('errors.console.field', { name, path: name });
+    const field = explain('errors.console.field', { name, path: name });
     return state === undefined ? field : explain('errors.console.switched', { field, state });
   });
 }

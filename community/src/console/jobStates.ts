@@ -5,7 +5,7 @@ import { replaceFile } from '../../../platform/src/directory.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
 import { locateRegister, type Register } from '../register/database.js';
 
-export type JobKind = 'source' | 'prices' | 'approval' | 'mail' | 'upkeep' | 'treasurer';
+export type JobKind = 'source' | 'prices' | 'approval' | 'mail' | 'tasks' | 'upkeep' | 'treasurer';
 
 export interface JobState {
   readonly nextMs: number;

@@ -30,9 +30,9 @@ import { reissueRoutes } from './routes/reissue.js';
 import { reportsRoutes } from './routes/reports.js';
 import { restoreRoutes } from './routes/restore.js';
 import { recoveryRoutes } from './routes/recovery.js';
-import { roundingRoutes } from './routes/rounding.js';
 import { scheduleRoutes } from './routes/schedule.js';
 import { settingsRoutes } from './routes/settings.js';
+import { taskRoutes } from './routes/tasks.js';
 import { tariffsRoutes } from './routes/tariffs.js';
 import { tiesRoutes } from './routes/ties.js';
 import { retentionRoutes } from './routes/retention.js';
@@ -69,9 +69,9 @@ export const ROUTES = {
   ...restoreRoutes,
   ...recoveryRoutes,
   ...retentionRoutes,
-  ...roundingRoutes,
   ...scheduleRoutes,
   ...settingsRoutes,
+  ...taskRoutes,
   ...tariffsRoutes,
   ...tiesRoutes,
 };

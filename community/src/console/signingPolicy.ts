@@ -1,13 +1,17 @@
 // What the centre's key may sign on behalf of the console. It is an allow list, checked where
-// transactions are signed, so that no request can change the validators, a key or the rules.
+// transactions are signed, so that no request can change the validators or a key, and the rules
+// only to those of a new community.
+import { isDeepStrictEqual } from 'node:util';
 import { toHex } from '../../../core/src/bytes.js';
 import type { ChangeKind } from '../../../core/src/changes.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { printAccount } from '../../../core/src/ids.js';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import type { Tx, TxKind } from '../../../core/src/tx.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { pagesOf } from '../../../operator/src/connection/allPages.js';
+import { SETTING_PROPOSALS } from '../../../operator/src/governance/proposeSettings.js';
 import { accountAt } from '../../../operator/src/signing/submit.js';
 
 export const MARKET_CHANGES: readonly ChangeKind[] = [
@@ -34,6 +38,10 @@ const ALWAYS_ALLOWED: ReadonlySet<TxKind> = new Set([
 const MEMBER_ROLES: readonly string[] = ['prosumer', 'full'];
 
 async function isAllowed(client: RpcClient, tx: Tx): Promise<boolean> {
+  if (tx.kind === 'upgrade') return tx.body.version === NEWEST_VERSION;
+  const { kind, body } = tx;
+  if (Object.values(SETTING_PROPOSALS).some((one) => isDeepStrictEqual(one, { kind, body })))
+    return true;
   if (tx.kind === 'admit') return MEMBER_ROLES.includes(tx.body.role);
   if (tx.kind === 'suspend' || tx.kind === 'readmit') {
     const roles = (await accountAt(client, tx.body.account))?.roles ?? [];
@@ -48,7 +56,7 @@ async function isAllowed(client: RpcClient, tx: Tx): Promise<boolean> {
   const change = pages.flatMap(({ changes }) => changes).find((one) => one.id === id);
   if (change === undefined)
     throw new ExplainedError('NOT_FOUND', explain('errors.console.voteClosed'));
-  return MARKET_CHANGES.some((kind) => kind === change.kind);
+  return MARKET_CHANGES.some((one) => one === change.kind);
 }
 
 /** Throws NOT_ALLOWED. */

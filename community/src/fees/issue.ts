@@ -33,7 +33,6 @@ import { type Fee, listFees } from './list.js';
 import { keepFirstDay, type MemberDays, readMemberDays, recordMembers } from './memberDays.js';
 import type { BillingDocument } from '../../../bills/src/document/model.js';
 import { addFeeLines } from '../../../bills/src/document/feeLines.js';
-import { readSetting } from '../register/settingTable.js';
 
 export interface FeeDocuments {
   /** Those for energy that were given, with their fees, and then the documents of fees alone. */
@@ -125,16 +124,14 @@ interface Billing extends Pending {
 }
 
 /** The invoice that takes a member's fees, if there is one. */
-function findInvoice(register: Register, energy: Issued | undefined): BillingDocument | undefined {
-  if (!readSetting(register, 'billsByMember')) return undefined;
-  return energy?.documents.find(({ side, source }) => side === 'charges' && source === undefined);
-}
+const findInvoice = (energy: Issued | undefined): BillingDocument | undefined =>
+  energy?.documents.find(({ side, source }) => side === 'charges' && source === undefined);
 
 /** New charges and free lines go on one document, and changed fees on a correction. */
 function draftMember(issuing: Issuing, billing: Billing): FeeDocuments {
   const { register, community, currency, run } = issuing;
   const { member, charges, changes, lines, energy } = billing;
-  const invoice = findInvoice(register, energy);
+  const invoice = findInvoice(energy);
   const locale = { language: selectLanguage(community, member), currency };
   const parts = [
     {

@@ -12,8 +12,6 @@ export interface Arrival {
   readonly point?: string | undefined;
   /** The operator named the file itself, and not its folder or archive. */
   readonly isNamed?: boolean;
-  /** Whether the import can ask for a point that the file does not state. */
-  readonly mayAsk?: boolean;
 }
 
 export interface EarlierImports {
@@ -24,14 +22,14 @@ export interface EarlierImports {
 }
 
 export function findEarlierImports(register: Register, file: Arrival): EarlierImports {
-  const { name, point, isNamed = false, mayAsk = false } = file;
+  const { name, point, isNamed = false } = file;
   const sources = listSourcesOfHash(register, file.hash);
   const sql = 'SELECT 1 FROM deliveries WHERE source = ? AND point = coalesce(?, point) LIMIT 1';
   const hasValues = ({ id }: Source, of?: string): boolean =>
     register.get(sql, id, of && normalisePoint(of)) !== undefined;
   const mayBeOfOtherPoint = (source: Source): boolean => {
     const wasAssigned = parseReading(source).point !== undefined;
-    const isOpen = point === undefined ? wasAssigned && mayAsk : wasAssigned || isNamed;
+    const isOpen = wasAssigned || (point !== undefined && isNamed);
     return isOpen && hasValues(source);
   };
   const known =

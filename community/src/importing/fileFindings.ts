@@ -12,22 +12,18 @@ import { type Calendar, needsSpreading } from './delivery.js';
 import { isErasedLayout } from './erasedLayouts.js';
 import { findFutureValues, listValuesFrom } from './futureValues.js';
 import type { DayDelivery, Selecting } from './importPlan.js';
-import { type Finding, type ImportAnswers, shouldAsk } from './importQuestions.js';
+import type { Finding, ImportAnswers } from './importQuestions.js';
 import { listSavedProfiles } from './savedProfiles.js';
 import { readSettings } from '../register/settings.js';
 import { findSource, parseReading, type Source } from '../register/sources.js';
 import { listDeliveries, readQuality, readSlotNumber, SLOT_BYTES } from '../register/values.js';
-import { readSetting } from '../register/settingTable.js';
 
-export function listDoubts(register: Register, { reading }: IntervalFile): Finding[] {
-  const asksWhenUnsure = readSetting(register, 'asksWhenUnsure');
-  return (reading?.doubts ?? []).map(({ topic, why, options, isGrave, isStrict }) => ({
+export const listDoubts = ({ reading }: IntervalFile): Finding[] =>
+  (reading?.doubts ?? []).map(({ topic, why, options }) => ({
     kind: topic,
     why,
     options: [...options, '--yes'],
-    asks: isStrict && !asksWhenUnsure ? 'never' : isGrave ? 'always' : 'bySetting',
   }));
-}
 
 export function formatTime(register: Register, ms: number): string {
   const clock = new Date(readClock(readSettings(register).zone, ms));
@@ -50,7 +46,7 @@ export function listProfileFindings(
   if (reading === undefined) return [];
   const { mapping, profile = '' } = reading;
   const ask = (why: Explanation): Finding[] => [
-    { kind: 'column', why, options: ['--profile NAME', '--yes'], asks: 'always' },
+    { kind: 'column', why, options: ['--profile NAME', '--yes'] },
   ];
   if (isMapped !== true && isErasedLayout(register, mapping))
     return ask(explain('errors.meterImport.profileErased'));
@@ -82,7 +78,7 @@ export function listOverlaps(
       if (!hasOtherValue(data, delivery.data)) continue;
       const other = basename(found.name);
       const why = explain('errors.meterImport.overlap', { other, point: delivery.id });
-      return [{ kind: 'point', why, options: ['--point NUMBER'], asks: 'always' }];
+      return [{ kind: 'point', why, options: ['--point NUMBER'] }];
     }
   return [];
 }
@@ -103,16 +99,15 @@ export function listPointFindings(
     if (isUnheld && (naming === 'fileName' || naming === 'title')) {
       const isContested = contested.has(point);
       const why = explain('errors.meterImport.whoseFile', { name: point, naming, isContested });
-      const asks = isContested ? 'always' : 'bySetting';
-      return [{ kind: 'point', why, options: ['--point NUMBER'], asks }];
+      return [{ kind: 'point', why, options: ['--point NUMBER'] }];
     }
     if (isUnheld && keepUnknown && hasSeveralPoints(point)) {
       const why = explain('errors.meterImport.severalPoints', { point });
-      return [{ kind: 'point', why, options: ['--point NUMBER'], asks: 'always' }];
+      return [{ kind: 'point', why, options: ['--point NUMBER'] }];
     }
     const why = findPointFault(point, country);
-    const asks = isUnheld && keepUnknown ? 'bySetting' : 'never';
-    return why === undefined ? [] : [{ kind: 'pointNumber', why, options: ['--yes'], asks }];
+    const isNote = !(isUnheld && keepUnknown);
+    return why === undefined ? [] : [{ kind: 'pointNumber', why, options: ['--yes'], isNote }];
   });
 }
 
@@ -132,7 +127,7 @@ export function findLongValues(
       minutes: long.durationMs / MINUTE_MS,
       intervalMinutes: calendar.intervalMs / MINUTE_MS,
     });
-    return { kind: 'spread', why, options: ['--spread'], asks: 'always' };
+    return { kind: 'spread', why, options: ['--spread'] };
   }
   return undefined;
 }
@@ -186,11 +181,7 @@ export function judgeFuture(
     now: formatMoment(nowMs),
     count: late.count,
   };
-  if (!shouldAsk(register, facts)) {
-    const note = explain('errors.meterImport.futureNoted', values);
-    return { untilMs, findings: [], notes: [note, ...notes] };
-  }
   const why = explain('errors.meterImport.future', values);
   const options = ['--future omit', '--future keep'];
-  return { untilMs, findings: [{ kind: 'future', why, options, asks: 'always' }], notes };
+  return { untilMs, findings: [{ kind: 'future', why, options }], notes };
 }

@@ -36,7 +36,6 @@ import {
   type Finding,
   type ImportAnswers,
   type QuestionedFile,
-  shouldAsk,
   sortFindings,
 } from './importQuestions.js';
 import { listImplausible, recordNightGeneration } from './plausibility.js';
@@ -285,13 +284,13 @@ function listFindings(
   const { contested, sharesPoint } = options;
   const { file, known, own, changed, kept, replaces } = plan;
   const findings = [
-    ...listDoubts(register, file),
+    ...listDoubts(file),
     ...listPointFindings(register, file, { contested, ...plan }),
   ];
   // A known file that changes nothing raises no question.
   const isSettled = own.size > 0 && changed.length === 0 && !(replaces && kept.size > 0);
   if (isSettled)
-    return [...findings.map((one): Finding => ({ ...one, asks: 'never' })), ...plan.findings];
+    return [...findings.map((one): Finding => ({ ...one, isNote: true })), ...plan.findings];
   return [
     ...findings,
     ...listProfileFindings(register, file, { known, ...options }),
@@ -304,31 +303,27 @@ export const addNote = (outcome: FileImport | QuestionedFile, note: Explanation)
   'notes' in outcome ? { ...outcome, notes: [...outcome.notes, note] } : outcome;
 
 /**
- * Decides whether the file's earlier reading stays, in which case `outcome` is its import.
+ * Decides whether the file's earlier reading stays, and then returns its import.
  * Throws CONFLICT if billed values would be left without a replacement.
  */
 function judgeRereading(
   register: Register,
   plan: Plan,
   options: FileImportOptions,
-): { outcome?: FileImport | QuestionedFile; notes?: Explanation[] } {
-  const { readAsBefore, keepsReading, isDirected, readerOptions } = options;
+): FileImport | QuestionedFile | undefined {
+  const { readAsBefore, keepsReading } = options;
   const { file, known, kept, replaces } = plan;
   const isRenamed = replaces?.reason === 'errors.meterImport.replacesDirection';
   const isWithheld = replaces !== undefined && keepsReading === true && !isRenamed;
   // A member may hold the name that an earlier release took for the file's point.
   const isSameName = basename(file.name) === basename(known?.name ?? '');
   const losesPoint = isSameName && kept.size === 0 && plan.spared.length > 0;
-  if (readAsBefore && (isWithheld || losesPoint)) return { outcome: readAsBefore(isWithheld) };
-  if (known === undefined || replaces === undefined || kept.size === 0) return {};
+  if (readAsBefore && (isWithheld || losesPoint)) return readAsBefore(isWithheld);
+  if (known === undefined || replaces === undefined || kept.size === 0) return undefined;
   const gap = findBilledGap(register, { source: known.id, ...plan });
-  if (gap === undefined) return {};
+  if (gap === undefined) return undefined;
   const why = explain('errors.meterImport.readingGap', gap);
-  if (readAsBefore && !isRenamed) return { outcome: addNote(readAsBefore(false), why) };
-  // Release 0.7.0 replaced a reading in these two cases, and scripts may rely on that.
-  const isReleased = isDirected !== true && (isRenamed || known.options !== readerOptions);
-  if (isReleased && !shouldAsk(register, options))
-    return { notes: [explain('errors.meterImport.readingGapNoted', gap)] };
+  if (readAsBefore && !isRenamed) return addNote(readAsBefore(false), why);
   throw new ExplainedError('CONFLICT', explainInFile({ file: file.name }, why));
 }
 
@@ -359,8 +354,8 @@ export function importFile(
     const { known } = findEarlierImports(register, arrival);
     const plan = planImport(register, { file, known }, options);
     const { kept } = plan;
-    const rereading = judgeRereading(register, plan, options);
-    if (rereading.outcome !== undefined) return rereading.outcome;
+    const earlier = judgeRereading(register, plan, options);
+    if (earlier !== undefined) return earlier;
     const { values, contested } = compareDeliveries(
       register,
       kept.values(),
@@ -370,7 +365,7 @@ export function importFile(
     const implausible = listImplausible(checking, plan.changed);
     const { questions, notes } = sortFindings(
       [...listFindings(register, plan, { contested, ...options }), ...implausible],
-      { isAsking: shouldAsk(register, options), accept },
+      accept,
     );
     const { profile } = plan.reading;
     if (plan.hasLongValues && options.spread === false)
@@ -396,7 +391,7 @@ export function importFile(
       unknown: plan.unknown,
       days: [...new Set([...kept.values()].map(({ day }) => day))],
       isStored,
-      notes: listNotes(plan, [...notes, ...(rereading.notes ?? [])]),
+      notes: listNotes(plan, notes),
     };
   });
 }

@@ -269,7 +269,7 @@ export function mergeMembers(
   list: MemberList,
   changeHolder?: (member: Member, listed: ListedHolder) => HolderChange,
 ): MemberImport {
-  const [warnings, errors] = [[...list.warnings, ...list.doubts], [...list.errors]];
+  const [warnings, errors] = [[...list.warnings], [...list.errors]];
   const omissions = new Omissions();
   const people = groupRows(list.entries, { warnings, errors }, omissions);
   const numbers = new Set(people.map(({ details }) => details.number));

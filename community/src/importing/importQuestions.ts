@@ -1,9 +1,7 @@
 // What an import asks before it stores a file, and the answers (docs/operators/importing.md).
 import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import type { Register } from '../register/database.js';
 import { MAX_LISTED_FINDINGS } from '../register/limits.js';
-import { readSetting } from '../register/settingTable.js';
 
 const DOUBT_KINDS = ['unit', 'direction', 'quantity', 'column', 'stamps', 'sheet'] as const;
 
@@ -23,9 +21,9 @@ export interface ImportQuestion {
   readonly options: readonly string[];
 }
 
-/** It becomes a question or a note, by the setting `asksBeforeImport`. */
 export interface Finding extends ImportQuestion {
-  readonly asks: 'always' | 'bySetting' | 'never';
+  /** It stops no import. */
+  readonly isNote?: boolean;
 }
 
 export interface ImportAnswers {
@@ -34,12 +32,7 @@ export interface ImportAnswers {
   readonly future?: 'omit' | 'keep' | undefined;
   /** Either answer is remembered for the file's format or profile. */
   readonly spread?: boolean | undefined;
-  /** Asks even where the setting `asksBeforeImport` is off. */
-  readonly alwaysAsks?: boolean | undefined;
 }
-
-export const shouldAsk = (register: Register, { alwaysAsks }: ImportAnswers): boolean =>
-  alwaysAsks === true || readSetting(register, 'asksBeforeImport');
 
 /** Nothing of it was stored. */
 export interface QuestionedFile {
@@ -65,12 +58,11 @@ function shortenList(findings: readonly Finding[]): Finding[] {
 
 export function sortFindings(
   findings: readonly Finding[],
-  { isAsking, accept = [] }: ImportAnswers & { readonly isAsking: boolean },
+  accept: readonly QuestionKind[] = [],
 ): { questions: ImportQuestion[]; notes: Explanation[] } {
   const accepted = ACCEPTABLE_KINDS.filter((kind) => accept.includes(kind));
-  const isOpen = ({ kind, asks }: Finding): boolean =>
-    (asks === 'always' || (asks === 'bySetting' && isAsking)) &&
-    !accepted.some((one) => one === kind);
+  const isOpen = ({ kind, isNote }: Finding): boolean =>
+    isNote !== true && !accepted.some((one) => one === kind);
   const open = shortenList(findings.filter(isOpen));
   return {
     questions: open.map(({ kind, why, options }) => ({ kind, why, options })),

@@ -24,7 +24,7 @@ import {
   hashFile,
   importFile,
 } from './importFile.js';
-import { type ImportAnswers, isDoubt, type QuestionedFile, shouldAsk } from './importQuestions.js';
+import { type ImportAnswers, isDoubt, type QuestionedFile } from './importQuestions.js';
 import { listHolders, normalisePoint } from '../register/points.js';
 import { listSavedProfiles, parseProfileName } from './savedProfiles.js';
 import { readSettings, type Settings } from '../register/settings.js';
@@ -35,7 +35,6 @@ import {
   type Source,
   sweepSourceFiles,
 } from '../register/sources.js';
-import { readSetting } from '../register/settingTable.js';
 
 export interface ImportOptions extends DataOptions, ImportAnswers {
   /** Also keeps values of points and days that no member holds. */
@@ -175,7 +174,7 @@ export class Importer {
       ...options,
       profiles,
       findDirection,
-      allowsPlants: readSetting(this.#register, 'asksWhenUnsure'),
+      allowsPlants: true,
       timezone: options.timezone ?? this.#settings.zone,
     };
   }
@@ -189,10 +188,7 @@ export class Importer {
     // An answer that is given in advance for a whole folder must not let a guess into the register.
     const { accept, unit, columns, dates, registers } = given;
     const isAnswered = accept?.some(isDoubt) || (unit ?? columns ?? dates ?? registers);
-    const mayGuess =
-      readSetting(this.#register, 'asksWhenUnsure') &&
-      shouldAsk(this.#register, given) &&
-      (isNamed || !isAnswered);
+    const mayGuess = isNamed || !isAnswered;
     const options = this.#completeOptions<ImportOptions>({
       ...given,
       guesses: mayGuess ? 'all' : undefined,
@@ -203,7 +199,7 @@ export class Importer {
     const hasOptions = readerOptions !== this.#plainOptions;
     const keepsReading = isWatched || !(isNamed || hasOptions);
     const hash = hashFile(bytes);
-    const arrival = { name, hash, point, isNamed, mayAsk: shouldAsk(this.#register, given) };
+    const arrival = { name, hash, point, isNamed };
     const storing = { ...options, calendar: this.#calendar, keepUnknown, readerOptions, arrival };
     const attempt = { name, bytes, options, storing: { isDirected, sharesPoint, ...storing } };
     const { known, equal } = findEarlierImports(this.#register, arrival);

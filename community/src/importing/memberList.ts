@@ -77,8 +77,6 @@ export interface MemberList extends Findings, Mapping {
   /** The first filled cell of each column. */
   readonly samples: readonly string[];
   readonly entries: readonly ListEntry[];
-  /** Warnings that stop a command only where the setting `asksBeforeImport` is on. */
-  readonly doubts: readonly Explanation[];
   /** What is not read, as expected. It stops no import. */
   readonly notes: readonly Explanation[];
   readonly omitted: readonly Omission[];
@@ -326,8 +324,6 @@ export function readMemberList(file: string, options: ListOptions = {}): MemberL
       ...leftOut.filter((one) => !isDecided(one)).map(explainOmission),
       ...(count > 0 ? [explain('errors.members.noDirection', { count })] : []),
       ...reader.warnings,
-    ],
-    doubts: [
       ...explainOmitted('generation'),
       ...listDoubts(table, entries, options.community?.country),
     ],

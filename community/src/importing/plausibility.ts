@@ -116,7 +116,7 @@ function findJump(checking: Checking, series: Series): PointFinding | undefined 
     peak: formatKwh(peak),
     before: formatKwh(before),
   });
-  return { kind: 'jump', point: series.id, asks: 'bySetting', why, options: ['--yes'] };
+  return { kind: 'jump', point: series.id, why, options: ['--yes'] };
 }
 
 /** A table with more than a home's power is asked about, until the point has such a past. */
@@ -129,7 +129,7 @@ function findPlant(checking: Checking, series: Series): PointFinding | undefined
     return undefined;
   const day = formatDay(series.days[peaks.indexOf(peak)]?.day ?? 0);
   const why = explain('errors.meterImport.plant', { point: series.id, kW, day });
-  return { kind: 'jump', point: series.id, asks: 'always', why, options: ['--yes'] };
+  return { kind: 'jump', point: series.id, why, options: ['--yes'] };
 }
 
 const STRAY_DAYS = 300;
@@ -148,7 +148,7 @@ function findStrayDay(_: Checking, { id, days }: Series): PointFinding | undefin
     day: formatDay(first.day),
     next: formatDay(second.day),
   });
-  return { kind: 'jump', point: id, asks: 'bySetting', why, options: ['--yes'] };
+  return { kind: 'jump', point: id, why, options: ['--yes'] };
 }
 
 /** The energy of the nights, or 0 if it is no more than a meter's noise or the light of summer. */
@@ -182,7 +182,7 @@ function findNightGeneration(checking: Checking, series: Series): PointFinding |
     readPast(checking, series, limit).some((day) => sumNights(calendar, [day]) > 0);
   if (isUsual(1) || isUsual(NIGHT_DAYS)) return undefined;
   const why = explain('errors.meterImport.night', { point: series.id, kWh: formatKwh(energy) });
-  return { kind: 'night', point: series.id, asks: 'bySetting', why, options: ['--yes'] };
+  return { kind: 'night', point: series.id, why, options: ['--yes'] };
 }
 
 export function listImplausible(

@@ -22,8 +22,7 @@ export async function fetchSource(
   hasTime: () => boolean,
   messages?: MessageReader,
 ): Promise<Fetched> {
-  const importer =
-    findSettings(register) && new Importer(register, [], { isWatched: true, alwaysAsks: true });
+  const importer = findSettings(register) && new Importer(register, [], { isWatched: true });
   const intake = new Intake(register, {
     source: source.id,
     origin: source.label,

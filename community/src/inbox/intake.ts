@@ -25,7 +25,6 @@ import {
   readCopy,
 } from '../register/inboxTables.js';
 import { listPoints } from '../register/points.js';
-import { mapSwitches, readSetting } from '../register/settingTable.js';
 import { MAX_COPIES, MAX_COPIES_BYTES, MAX_STRANGERS } from './limits.js';
 import { importDelivered, type Readers, type Result } from './importDelivered.js';
 import type { DeliveredFile } from './source.js';
@@ -59,7 +58,6 @@ export function hashAnswers(register: Register, stamp = ''): string {
     listPoints(register).map((one) => [one.id, one.direction, one.firstDay, one.lastDay]),
     [listSavedProfiles(register), listSpreadFormats(register)],
     [[...listMappings(register)], listOwnIbans(register)],
-    mapSwitches((name) => readSetting(register, name)),
   ];
   return computeHash(JSON.stringify(answers)).toString('base64url');
 }

@@ -5,8 +5,6 @@ import { sha256 } from '../../../core/src/hash.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
-import type { Register } from '../register/database.js';
-import { readSetting } from '../register/settingTable.js';
 import type { Issued } from './issue.js';
 import type { Rehearsal } from './rehearsal.js';
 
@@ -23,8 +21,6 @@ export interface Question {
 export interface CloseConsent {
   /** The `hash` of the preview that the treasurer saw. */
   readonly previewHash?: string | undefined;
-  /** Asks even where the setting `asksBeforeClose` is off. */
-  readonly alwaysAsks?: boolean | undefined;
   readonly allowNoAddress?: boolean | undefined;
   readonly allowUnusualPrices?: boolean | undefined;
   /** Closes a prepaid market's run without waiting for the households' confirmation. */
@@ -65,10 +61,9 @@ export function listQuestions({ issued, doubts = [] }: Result): Question[] {
 }
 
 /** Throws CONFLICT for another result than the preview's, and CHECK_FAILED for open questions. */
-export function checkConsent(register: Register, result: Result, consent: CloseConsent): void {
+export function checkConsent(result: Result, consent: CloseConsent): void {
   if (consent.previewHash !== undefined && consent.previewHash !== hashIssued(result.issued))
     throw new ExplainedError('CONFLICT', explain('errors.invoices.previewOutdated'));
-  if (!consent.alwaysAsks && !readSetting(register, 'asksBeforeClose')) return;
   const isAllowed = { noAddress: consent.allowNoAddress, price: consent.allowUnusualPrices };
   const open = listQuestions(result).filter(({ kind }) => isAllowed[kind] !== true);
   if (open.length === 0) return;

@@ -47,10 +47,9 @@ export function saveDocuments(register: Register, postings: readonly DocumentPos
   for (const member of new Set(postings.map((one) => one.member))) settleAccount(register, member);
   const netted = readSetting(register, 'netsDocuments') ? postings.map(({ member }) => member) : [];
   for (const member of new Set(netted)) settleAccount(register, member, { nets: true });
-  const billsByMember = readSetting(register, 'billsByMember');
   const numbers = new Set(postings.map(({ document }) => document.number));
   for (const { member, document, cancels } of postings) {
-    const isJoined = billsByMember && cancels === undefined;
+    const isJoined = cancels === undefined;
     let issued = announceOffset(register, member, document);
     if (isJoined && issued.arrearsCents > 0n) {
       // A new self-billing note may just have settled them.

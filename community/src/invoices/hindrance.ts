@@ -5,7 +5,6 @@ import type { Member } from '../register/members.js';
 import type { PaymentMeans } from '../../../bills/src/document/model.js';
 import type { Register } from '../register/database.js';
 import { readCommunity, findToday } from '../register/community.js';
-import { readSetting } from '../register/settingTable.js';
 
 /** `ownAddress`: the community's address is the one that is missing. */
 type AccountHindrance =
@@ -53,7 +52,7 @@ export function selectMeans(
   if (amount.cents <= 0n) return amount.cents === 0n ? 'none' : 'payout';
   // The reminder has asked for a transfer, so a debit could come on top of one.
   const isReminded = register.get(REISSUED_WHILE_REMINDED, member.id, findToday(register));
-  if (isReminded && readSetting(register, 'billsByMember')) return 'transfer';
+  if (isReminded) return 'transfer';
   const hindrance = findHindrance(amount, openMandates(register)(member));
   return hindrance === undefined && readCommunity(register).creditorId !== ''
     ? 'debit'

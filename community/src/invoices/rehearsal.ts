@@ -58,7 +58,6 @@ export interface Rehearsal {
   /** These three are of `sharing` markets. `doubts` name prices that look mistyped. */
   readonly doubts?: readonly Explanation[];
   readonly differences?: readonly ShareDifference[];
-  readonly stopsAtDifference?: boolean;
   /** The ids that the close would give to homes which are not in the register yet. */
   readonly newMembers: readonly number[];
 }

@@ -3,7 +3,6 @@ import type { Register } from '../register/database.js';
 import type { Account } from './accounts.js';
 import { type Basis, selectCountedBy } from './countedDay.js';
 import type { Item } from './entries.js';
-import { readSetting } from '../register/settingTable.js';
 
 export interface OpenLedgerItem extends Item {
   /** Positive where the member pays. */
@@ -88,9 +87,8 @@ interface Owed {
   readonly cents: bigint;
 }
 
-/** What views add up as owed: with `billsByMember` the members' balances, else the items. */
-export function listOwed(register: Register, items: readonly Owed[]): readonly Owed[] {
-  if (!readSetting(register, 'billsByMember')) return items;
+/** What views add up as owed: the members' balances. */
+export function listOwed(items: readonly Owed[]): readonly Owed[] {
   const sums = new Map<number, bigint>();
   for (const { member, cents } of items) sums.set(member, (sums.get(member) ?? 0n) + cents);
   return [...sums].map(([member, cents]) => ({ member, cents }));

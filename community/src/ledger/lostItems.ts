@@ -26,7 +26,7 @@ export function postLostDocuments(register: Register, postings: readonly Documen
     const number = `LOST${document.run}-${member}-${counts.get(member)}`;
     appendDocument(register, { member, document: { ...document, number }, isLost: true });
   }
-  const nets = readSetting(register, 'billsByMember') && readSetting(register, 'netsDocuments');
+  const nets = readSetting(register, 'netsDocuments');
   for (const member of counts.keys()) settleAccount(register, member, { nets });
 }
 

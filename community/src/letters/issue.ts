@@ -14,7 +14,6 @@ import { readCommunity } from '../register/community.js';
 import { groupByMember } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
-import { readSetting } from '../register/settingTable.js';
 import { listMovements } from './movements.js';
 import { type MemberPlan, openPlans } from './plans.js';
 
@@ -36,12 +35,12 @@ const needsOwnPdf = ({ member, vat }: BillingDocument): boolean =>
   member.vatId !== '' && vat.some(({ category }) => category === 'S' || category === 'AE');
 
 /** An invoice and a self-billing note have different sellers, and so never share a PDF. */
-function arrangeDocuments(all: readonly BillingDocument[], encloses: boolean): LetterDocument[] {
+function arrangeDocuments(all: readonly BillingDocument[]): LetterDocument[] {
   const ranked = [...all].sort((a, b) => rankDocument(a) - rankDocument(b) || b.run - a.run);
   return ranked.map((document) => {
     const { number, dueCents, side, run } = document;
     const first = ranked.find((other) => other.side === side && other.run === run) ?? document;
-    const shownIn = encloses && !needsOwnPdf(document) ? first.number : number;
+    const shownIn = needsOwnPdf(document) ? number : first.number;
     return { number, cents: dueCents, shownIn };
   });
 }
@@ -71,14 +70,13 @@ export function issueLetters(register: Register): void {
   const rows = register.all<{ member: number; data: string }>(NEW_DOCUMENTS);
   if (rows.length === 0) return;
   const [lastEntry, { dueDays }] = [findLastEntry(register), readCommunity(register)];
-  const encloses = readSetting(register, 'billsByMember');
   const approval = register.readMeta(APPROVAL_META);
   const mailDay = approval?.stage === 'closing' ? approval.mailDay : 0;
   const letters = [...groupByMember(rows)].map(([id, own]) => {
     const all = own.map(({ data }) => readTaggedJson(data) as BillingDocument);
     const [member, { currency, date }] = [findMember(register, id), all[0] as BillingDocument];
     const means = member ? selectMeans(register, member, { cents: 1n, currency }) : 'transfer';
-    const documents = arrangeDocuments(all, encloses);
+    const documents = arrangeDocuments(all);
     // The open items take the terms of a cancellation from these rows.
     for (const { number, shownIn } of documents)
       register.run(

@@ -1,9 +1,7 @@
-// The letters that members have not got yet. With `billsByMember`, a member's documents of one run
-// count as one letter; otherwise each document does.
+// The letters that members have not got yet. A member's documents of one run count as one letter.
 import { IS_NEEDLESS } from '../invoices/cancellations.js';
 import { IS_RELEASED } from '../invoices/held.js';
 import type { Register } from '../register/database.js';
-import { readSetting } from '../register/settingTable.js';
 
 export interface UnsentLetter {
   /** Of its first document. */
@@ -21,7 +19,6 @@ export const listUnsent = (register: Register): UnsentLetter[] =>
        AND documents.number NOT IN (SELECT document FROM document_mails)
        AND NOT EXISTS (SELECT 1 FROM mail_queue AS queued WHERE queued.member = documents.member
          AND kind = 'letter' AND item = CAST(run AS TEXT))
-       AND NOT ${IS_NEEDLESS} GROUP BY +run, iif(?, member, id))
+       AND NOT ${IS_NEEDLESS} GROUP BY +run, member)
      ORDER BY documents.id`,
-    Number(readSetting(register, 'billsByMember')),
   );

@@ -211,16 +211,9 @@ export function recordErasures(register: Register, members: readonly Member[]): 
 }
 
 /** Throws NOT_READY for an obstacle. `force` overrides those that allow it. */
-export function eraseMember(
-  register: Register,
-  member: Member,
-  force = false,
-  { skipsDelays = false } = {},
-): Erasure {
+export function eraseMember(register: Register, member: Member, force = false): Erasure {
   const erasure = register.transact(() => {
-    const obstacles = listObstacles(register, member).filter(
-      (one) => !(force && one.canForce) && !(skipsDelays && one.isDelay === true),
-    );
+    const obstacles = listObstacles(register, member).filter((one) => !(force && one.canForce));
     if (obstacles.length > 0) {
       const reasons = obstacles
         .map(({ reason }) => reason)

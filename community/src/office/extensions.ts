@@ -26,6 +26,7 @@ import { EDA_TABLES } from '../register/edaTables.js';
 import { INBOX_TABLES } from '../register/inboxTables.js';
 import { MAIL_PASSWORD } from '../register/mailSettings.js';
 import { FETCHED_PRICES } from '../sharing/fetchedPrices.js';
+import { SAFE_SETTINGS } from './safeSettings.js';
 
 export const EXTENSIONS: readonly RegisterExtension[] = [
   REGISTER_TABLES,
@@ -54,4 +55,5 @@ export const EXTENSIONS: readonly RegisterExtension[] = [
   INBOX_TABLES,
   FETCHED_PRICES,
   EDA_TABLES,
+  SAFE_SETTINGS,
 ];

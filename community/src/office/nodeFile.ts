@@ -5,9 +5,6 @@ import { checkOptions, loadOptions } from '../../../node/src/config.js';
 import { replaceFile } from '../../../platform/src/directory.js';
 import { ALL_HOSTS, ALL_IPV4, findOwnHost, formatMultiaddr } from '../neighbours/hosts.js';
 
-/** A prepaid market bills every period that its clock skips, so it tolerates less. */
-export const MAX_CLOCK_JUMP_DAYS = { sharing: 45, prepaid: 2 } as const;
-
 /** As it is written, without defaults. */
 export interface NodeFile {
   role?: string;
@@ -23,7 +20,6 @@ export interface NodeFile {
     port?: number;
     url?: string;
     backups?: string;
-    continuousBackups?: boolean;
     sources?: { prices?: { preset?: string } };
   };
 }

@@ -17,6 +17,8 @@ export interface OpenOptions {
   readonly create?: boolean;
   /** Leaves erasure and retention, which wait for locks and take long, to other commands. */
   readonly skipsUpkeep?: boolean;
+  /** Leaves the tables as an earlier release has written them, and skips the upkeep. */
+  readonly isUnmigrated?: boolean;
   /** The clock, in ms since 1970. */
   readonly now?: () => number;
 }
@@ -90,6 +92,7 @@ export function openRegister(dir: string, options: OpenOptions = {}): Register {
     createFile(dir);
   }
   const register = new Register(locateRegister(dir).database, options.now ?? Date.now);
+  if (options.isUnmigrated === true) return register;
   register.createBilledLookUp = () => createBilledLookUp(register);
   register.listErasedSpans = () => listAllErasedSpans(register);
   try {

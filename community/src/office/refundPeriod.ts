@@ -19,5 +19,5 @@ export function listRefundObstacles(register: Register, member: number): Obstacl
   const day = register.get<{ day?: number }>(LAST_DEBIT, member)?.day;
   if (day === undefined || findToday(register) > day + REFUND_DAYS) return [];
   const reason = explain('errors.office.refundPossible', { day: formatDay(day + REFUND_DAYS) });
-  return [{ reason, canForce: true, isDelay: true }];
+  return [{ reason, canForce: true }];
 }

@@ -172,11 +172,7 @@ export async function closePrepaidRun(
       explain('errors.prepaid.notSettled', { day: formatDay(parseLastDay(wish)) }),
     );
   const { unconfirmed } = collected;
-  if (
-    unconfirmed?.isAwaited &&
-    readSetting(register, 'awaitsConfirmation') &&
-    !wish.allowUnconfirmed
-  ) {
+  if (unconfirmed?.isAwaited && !wish.allowUnconfirmed) {
     const { confirmed, settled } = unconfirmed;
     const day = formatDay(lastDay + 2);
     throw new ExplainedError(
@@ -189,7 +185,7 @@ export async function closePrepaidRun(
     const today = findToday(register);
     const day = parseIssueDay(wish.date, { lastDay, today }) ?? today;
     const { issued } = issueRun(register, collected, day);
-    checkConsent(register, { issued }, wish);
+    checkConsent({ issued }, wish);
     saveRunDocuments(register, { run, firstDay, lastDay, day, stage: 'closed' }, issued);
     issueLetters(register);
     recordPrepaidEnergy(register, collected, issued);

@@ -1,4 +1,4 @@
-// The setting that encrypts backups under the recovery code (docs/operators/backup.md).
+// Encrypts backups under the recovery code (docs/operators/backup.md).
 import { toHex } from '../../../core/src/bytes.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -8,9 +8,8 @@ import {
   lockBackups,
   opensWith,
   readLocks,
-  unlockBackups,
 } from '../../../node/src/backup/lock.js';
-import { findBackupProblem } from '../../../node/src/backup/state.js';
+import { findBackupProblem, findState } from '../../../node/src/backup/state.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { updateClaim } from '../backups/claim.js';
 import type { BackupOffice } from '../backups/continuous.js';
@@ -50,8 +49,20 @@ export async function startEncrypting(
   lockBackups(dataDir, keys.publicKey);
 }
 
-export const stopEncrypting = ({ config }: BackupOffice): void =>
-  unlockBackups(loadOptions(config).dataDir);
+/** `code` turns the encryption on. Throws NOT_READY if it stays off, and as `startEncrypting`. */
+export async function requireEncryption(office: BackupOffice, code?: string): Promise<void> {
+  if (code !== undefined) await startEncrypting(office, code);
+  if (findClosedLock(loadOptions(office.config).dataDir) === undefined)
+    throw new ExplainedError('NOT_READY', explain('errors.backup.notEncrypted'));
+}
+
+/** Whether backups leave the community's folder unencrypted, as earlier releases allowed. */
+export function needsEncryption(config: string): boolean {
+  const { dataDir, console: site } = loadOptions(config);
+  const isOutside =
+    site?.backups !== undefined || findState(dataDir, 'saved')?.isOnSameDisk === false;
+  return isOutside && findClosedLock(dataDir) === undefined;
+}
 
 /** Returns a new code, which also opens the encrypted backups. */
 export function renewRecoveryCode({ config, register }: BackupOffice): string {

@@ -9,8 +9,6 @@ export interface Obstacle {
   readonly reason: Explanation;
   /** Whether `members erase --force` may go ahead: yes for unbilled days, no during a close. */
   readonly canForce: boolean;
-  /** Release 0.7.0 did not wait for it, so a command does only where `delaysErasure` is set. */
-  readonly isDelay?: boolean;
 }
 
 export interface RetentionLimits {

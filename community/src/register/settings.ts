@@ -22,13 +22,12 @@ const settingsSchema = z.object({
   keyChanges: z.array(keyChangeSchema).readonly().optional(),
   /**
    * Whether closed days follow a retroactive tariff, and the factor, fraction and rank of the holds
-   * that cover them; by default `keep`.
+   * that cover them. Only a register of an earlier release has `keep`, until its operator has seen
+   * the corrections.
    */
   closedDays: z.enum(['correct', 'keep']).optional(),
   /** Under `as-delivered`, the key of the days before the DSO's first share. */
   fallbackKey: z.enum(SHARING_KEYS).optional(),
-  /** What a close does if it would bill other shares than the DSO booked; by default `warn`. */
-  onDifference: z.enum(['stop', 'warn']).optional(),
   /** From this day, values are rounded so that the public sums show nobody's last digits. */
   roundsFromDay: z.number().optional(),
   /** The id of the market on the chain. */
@@ -75,7 +74,7 @@ export function writeSettings(register: Register, settings: Settings): void {
     const changesDays = old.zone !== settings.zone || old.intervalMs !== settings.intervalMs;
     if (changesDays && register.get('SELECT 1 FROM deliveries LIMIT 1') !== undefined)
       throw new ExplainedError('CONFLICT', explain('errors.register.daysFixed'));
-    register.writeMeta(SETTINGS_META, settings);
+    register.writeMeta(SETTINGS_META, { closedDays: 'correct', roundsFromDay: 0, ...settings });
   });
 }
 

@@ -114,7 +114,10 @@ export interface KeptGroup extends FileGroup {
 
 /** The names of the files that the sources with these ids keep. */
 function listKeptHashes(register: Register, firstId = 0, endId = Number.MAX_SAFE_INTEGER) {
-  const sql = `SELECT DISTINCT lower(hex(iif(isStored, hash, extract))) AS kept FROM sources
+  // The restore point before a migration may find a table without this column.
+  const info = "SELECT name FROM pragma_table_info('sources') WHERE name = 'extract'";
+  const extract = register.get<{ name: string }>(info)?.name ?? 'NULL';
+  const sql = `SELECT DISTINCT lower(hex(iif(isStored, hash, ${extract}))) AS kept FROM sources
     WHERE id >= ? AND id < ? AND kept != '' ORDER BY id`;
   return register.all<{ kept: string }>(sql, firstId, endId).map(({ kept }) => kept);
 }

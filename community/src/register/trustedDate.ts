@@ -1,5 +1,5 @@
 // Whether the community may act on today's date, and the operator's confirmation of that date
-// (docs/operators/clock.md). Without `maxClockJumpDays` in node.toml, every date is trusted.
+// (docs/operators/clock.md).
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
@@ -7,31 +7,36 @@ import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import {
+  findMaxJumpDays,
   judgeClock,
+  MAX_CLOCK_JUMP_DAYS,
   readTrustedMs,
   writeTrustedMs,
 } from '../../../node/src/clockGuard/trustedTime.js';
 import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import type { Register } from './database.js';
 import type { Office } from './office.js';
 import { RETENTION_DAY_META } from './settings.js';
 
-function findGuardedNode({ dir }: Register): NodeOptions | undefined {
+function findNode({ dir }: Register): NodeOptions | undefined {
   const config = [dir, join(dir, 'centre')].map((at) => join(at, 'node.toml')).find(existsSync);
-  const options = config === undefined ? undefined : loadOptions(config);
-  return options?.maxClockJumpDays === undefined ? undefined : options;
+  return config === undefined ? undefined : loadOptions(config);
 }
 
 /** Nothing may be deleted for its age unless this holds. It works while the node is off. */
 export function isDateTrusted(register: Register): boolean {
-  const node = findGuardedNode(register);
-  if (node === undefined) return true;
-  const nowMs = register.now();
+  const [node, nowMs] = [findNode(register), register.now()];
+  const hasChain = node && existsSync(node.genesis ?? join(node.dataDir, 'genesis.json'));
+  const maxJumpDays = hasChain
+    ? findMaxJumpDays(node, readOwnGenesis(node))
+    : MAX_CLOCK_JUMP_DAYS.sharing;
+  if (maxJumpDays === undefined) return true;
   // A restored node has no record until it has started.
   const lastDay = register.readMeta(RETENTION_DAY_META);
   const trustedMs =
-    readTrustedMs(node.dataDir) ?? (lastDay === undefined ? nowMs : lastDay * DAY_MS);
-  return judgeClock({ nowMs, trustedMs, maxJumpDays: node.maxClockJumpDays }) === undefined;
+    (node && readTrustedMs(node.dataDir)) ?? (lastDay === undefined ? nowMs : lastDay * DAY_MS);
+  return judgeClock({ nowMs, trustedMs, maxJumpDays }) === undefined;
 }
 
 /** The first block after a confirmation takes about a second; a longer wait has another cause. */
@@ -45,7 +50,7 @@ export function isWaitingForDate(
   register: Register,
   status: { readonly degraded: readonly string[]; readonly time?: string | undefined },
 ): boolean {
-  const node = findGuardedNode(register);
+  const node = findNode(register);
   if (node === undefined) return false;
   if (status.degraded.some(isClockCode)) return true;
   const trustedMs = readTrustedMs(node.dataDir) ?? 0;
@@ -58,7 +63,6 @@ export const isClockCode = (code: string): boolean =>
 /** Comes before an invoice or a bank file is dated. Throws CLOCK_UNCONFIRMED, CHAIN_AHEAD. */
 export async function checkDate(office: Pick<Office, 'register' | 'client'>): Promise<void> {
   const { register, client } = office;
-  if (findGuardedNode(register) === undefined) return;
   const { degraded } = await client.call('node_status', {});
   const day = formatDay(Math.floor(register.now() / DAY_MS));
   if (degraded.includes('CLOCK_UNCONFIRMED'))

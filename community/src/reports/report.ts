@@ -131,11 +131,11 @@ export function summariseEnergy(
   };
 }
 
-function readBalances(register: Register, { rows }: Assets, items: readonly OpenItemRow[]) {
+function readBalances({ rows }: Assets, items: readonly OpenItemRow[]) {
   const add = (...positions: readonly string[]): bigint =>
     sumOf(rows.map((row) => (positions.includes(row.position) ? row.closingCents : 0n)));
   const owed = items.map(({ member, openCents: cents }) => ({ member, cents }));
-  const open = listOwed(register, owed).map(({ cents }) => cents);
+  const open = listOwed(owed).map(({ cents }) => cents);
   return {
     bank: add('bank', 'transit'),
     cash: add('cash'),
@@ -172,7 +172,7 @@ export function createReport(register: Register, span: ReportSpan): Report {
       members,
       money: { ...ledger, marginCents, resultCents },
       balanceDate: formatDay(Math.min(span.lastDay, findToday(register))),
-      balances: readBalances(register, assets, openItems),
+      balances: readBalances(assets, openItems),
       assets,
       openItems,
     };

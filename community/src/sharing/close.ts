@@ -157,12 +157,8 @@ function explainDifference(difference: ShareDifference): Explanation {
     : explain('errors.sharing.differenceOnClosedDays', { shares, from, to });
 }
 
-function checkDifferences(
-  differences: readonly ShareDifference[],
-  { settings }: Books,
-  options: CloseOptions,
-): void {
-  if (differences.length === 0 || settings.onDifference !== 'stop') return;
+function checkDifferences(differences: readonly ShareDifference[], options: CloseOptions): void {
+  if (differences.length === 0) return;
   if (options.allowDifferences === true || options.dryRun === true) return;
   const named = listFirst(differences, explainDifference);
   const causes = [...new Set(differences.map(({ cause }) => cause))];
@@ -282,7 +278,7 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
     prices: { tariffs: tariffs.slice(0, closed?.publishedTariffs), indexes },
     checkFindings({ findings, differences }: RunFindings) {
       checkFindings(findings, books, options);
-      checkDifferences(differences, books, options);
+      checkDifferences(differences, options);
     },
   };
   const freeze = (): RunReport => {
@@ -294,7 +290,7 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
     });
     const { findings, differences, issued } = frozen;
     check();
-    if (options.dryRun !== true && closed === undefined) checkConsent(register, frozen, options);
+    if (options.dryRun !== true && closed === undefined) checkConsent(frozen, options);
     if (options.dryRun !== true) {
       saveRunDocuments(register, { ...span, day: issueDay, stage: 'frozen' }, issued);
       issueLetters(register);

@@ -151,10 +151,9 @@ function checkSums(day: number, sums: FrozenSums): void {
   }
 }
 
-/** Under `stop`, a run with a difference is frozen only if the operator accepts it. */
-function compareShares({ register, settings, comparison }: Freezing, day: ComparedDay): void {
+/** A run with a difference is frozen only if the operator accepts it. */
+function compareShares({ register, comparison }: Freezing, day: ComparedDay): void {
   const differing = comparison.addDay(day);
-  if (settings.onDifference !== 'stop') return;
   for (const [point, shares] of differing) saveAcceptedShares(register, point, shares);
 }
 

@@ -116,9 +116,7 @@ export function findPendingCorrection(register: Register, member: number): Obsta
     if ((had !== 0 || has !== 0) && runs.some(({ run }) => run === billedIn.run)) changed ??= day;
   }
   const day = changed ?? findRepricedDay(register, member, runs);
-  return day === undefined
-    ? undefined
-    : { reason: explainPending(day), canForce: true, isDelay: true };
+  return day === undefined ? undefined : { reason: explainPending(day), canForce: true };
 }
 
 /** Undefined if neither the energy nor the settings of the member's billed points have changed. */

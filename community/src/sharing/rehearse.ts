@@ -19,7 +19,7 @@ import { listUnexplainedSeals } from './lostSeals.js';
 
 const DATE_CHARS = 10;
 /** What a freeze writes. It takes seconds, for which a preview must not lock the register. */
-const FROZEN_TABLES = {
+export const FROZEN_TABLES = {
   copied: ['runs', 'run_days', 'run_sources'],
   extended: ['run_points', 'accepted_shares', 'invoices', 'revisions'],
 };
@@ -89,7 +89,6 @@ export async function rehearseRun(
       newMembers: [],
       findings: groupFindings(register, findings),
       differences,
-      stopsAtDifference: settings.onDifference === 'stop',
     };
   });
 }

@@ -4,12 +4,7 @@ import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { SHARING_KEYS } from '../../../core/src/sharing.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { InvoiceData } from '../../../bills/src/sharing/bill.js';
-import {
-  createLocalDay,
-  findLocalDay,
-  formatDay,
-  parseDay,
-} from '../../../bills/src/sharing/calendar.js';
+import { createLocalDay, findLocalDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import type { Parameters } from '../../../operator/src/connection/client.js';
 import { marketOf } from '../../../operator/src/participant/marketNow.js';
 import { readCommunity, writeCommunity } from '../register/community.js';
@@ -33,12 +28,8 @@ export interface SetUp {
   readonly key?: string | undefined;
   /** The first day of `key`, which may be closed. */
   readonly keyFrom?: string | undefined;
-  readonly closedDays?: string | undefined;
   /** A key other than `as-delivered`, or `none`. */
   readonly fallbackKey?: string | undefined;
-  readonly onDifference?: string | undefined;
-  /** An open day, or `none`. */
-  readonly roundFrom?: string | undefined;
   readonly market?: string | undefined;
   readonly name?: string | undefined;
   readonly address?: string | undefined;
@@ -66,31 +57,14 @@ function selectMarket(parameters: Parameters, id: string | undefined) {
   throw new ExplainedError('WRONG_MECHANISM', why);
 }
 
-/** A setting that was never given stays absent. */
-function parseShareSettings(
-  given: SetUp,
-  old?: Settings,
-): Pick<Settings, 'fallbackKey' | 'onDifference' | 'closedDays'> {
-  const parse = <Word extends string>(
-    flag: string,
-    text: string | undefined,
-    words: readonly Word[],
-  ): Word | undefined => {
-    const word = words.find((one) => one === text);
-    if (word !== undefined || text === undefined) return word;
-    throw new ProtocolError('USAGE', `${flag}: expected one of ${words.join(', ')}`);
-  };
-  const keys = ['dynamic', 'static', 'priority', 'none'] as const;
-  const fallbackKey = parse('--fallback-key', given.fallbackKey, keys) ?? old?.fallbackKey;
-  const onDifference =
-    parse('--on-difference', given.onDifference, ['stop', 'warn'] as const) ?? old?.onDifference;
-  const closedDays =
-    parse('--closed-days', given.closedDays, ['correct', 'keep'] as const) ?? old?.closedDays;
-  return {
-    ...(closedDays !== undefined && { closedDays }),
-    ...(fallbackKey !== undefined && fallbackKey !== 'none' && { fallbackKey }),
-    ...(onDifference !== undefined && { onDifference }),
-  };
+const FALLBACK_KEYS = ['dynamic', 'static', 'priority', 'none'] as const;
+
+function parseFallbackKey(given: SetUp, old?: Settings): Pick<Settings, 'fallbackKey'> {
+  const text = given.fallbackKey ?? (old === undefined ? 'dynamic' : (old.fallbackKey ?? 'none'));
+  const fallbackKey = FALLBACK_KEYS.find((one) => one === text);
+  if (fallbackKey === undefined)
+    throw new ProtocolError('USAGE', `--fallback-key: expected one of ${FALLBACK_KEYS.join(', ')}`);
+  return fallbackKey === 'none' ? {} : { fallbackKey };
 }
 
 function createSettings(parameters: Parameters, given: SetUp, old?: Settings): Settings {
@@ -99,7 +73,7 @@ function createSettings(parameters: Parameters, given: SetUp, old?: Settings): S
   // The chain takes only such names, and Intl also knows offsets such as +01:00.
   if (zone === undefined || !/^[A-Za-z][A-Za-z0-9_+/-]*$/.test(zone))
     throw new ExplainedError('USAGE', explain('errors.sharing.noZone'));
-  const key = SHARING_KEYS.find((one) => one === (given.key ?? old?.key ?? 'dynamic'));
+  const key = SHARING_KEYS.find((one) => one === (given.key ?? old?.key ?? 'as-delivered'));
   if (key === undefined)
     throw new ProtocolError('USAGE', `--key: expected one of ${SHARING_KEYS.join(', ')}`);
   const community = (given.name ?? old?.community ?? parameters.name).trim();
@@ -112,26 +86,10 @@ function createSettings(parameters: Parameters, given: SetUp, old?: Settings): S
     key,
     market: market.id,
     currency: parameters.money.currency,
-    ...parseShareSettings(given, old),
+    ...parseFallbackKey(given, old),
+    ...(old?.closedDays !== undefined && { closedDays: old.closedDays }),
     ...(old?.roundsFromDay !== undefined && { roundsFromDay: old.roundsFromDay }),
   };
-}
-
-/** `from` is a day or `none`. Closed days keep their rounding: throws CONFLICT. */
-export function setRounding(register: Register, from: string): void {
-  const day = from === 'none' ? undefined : parseDay(from);
-  register.transact(() => {
-    const { roundsFromDay: old, ...others } = readSettings(register);
-    if (day === old) return;
-    const lastClosed = listRuns(register).at(-1)?.lastDay ?? -Infinity;
-    if (old !== undefined && old <= lastClosed)
-      throw new ExplainedError('CONFLICT', explain('errors.sharing.roundingFixed'));
-    if (day !== undefined && day <= lastClosed) {
-      const values = { day: formatDay(lastClosed + 1) };
-      throw new ExplainedError('CONFLICT', explain('errors.sharing.roundingOfClosedDay', values));
-    }
-    writeSettings(register, day === undefined ? others : { ...others, roundsFromDay: day });
-  });
 }
 
 /** Without a first day, a key holds for the open days. It replaces all later ones. */
@@ -153,7 +111,7 @@ function addKeyChanges(register: Register, settings: Settings, given: SetUp): Se
 }
 
 /** The next close compares these closed days with the facts in force. */
-function touchDays(register: Register, fromDay: number): void {
+export function touchDays(register: Register, fromDay: number): void {
   register.run('UPDATE run_days SET isTouched = 1 WHERE day >= ?', fromDay);
 }
 
@@ -170,7 +128,6 @@ export async function setUpSharing(
   return register.transact(() => {
     const old = findSettings(register);
     const settings = addKeyChanges(register, createSettings(parameters, given, old), given);
-    if (settings.closedDays === 'correct' && old?.closedDays !== 'correct') touchDays(register, 0);
     const { zone, intervalMs } = settings;
     // This refuses an unknown zone, and an interval that does not divide a day.
     createLocalDay(zone, findLocalDay(zone, register.now()), intervalMs);
@@ -181,8 +138,7 @@ export async function setUpSharing(
     if (!isSame && listRuns(register).length > 0)
       throw new ExplainedError('CONFLICT', explain('errors.sharing.settingsFixed'));
     writeSettings(register, settings);
-    if (given.roundFrom !== undefined) setRounding(register, given.roundFrom);
-    if (given.fallbackKey !== undefined) recordImportedShares(register);
+    if (settings.fallbackKey !== undefined) recordImportedShares(register);
     const issuer = readIssuer(register);
     const { address = issuer.address, vatId = issuer.vatId, iban = issuer.iban } = given;
     writeCommunity(register, { address, vatId, iban });

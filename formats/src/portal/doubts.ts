@@ -27,10 +27,6 @@ export interface Doubt {
   readonly options: readonly string[];
   /** The columns that it is about, from 1. */
   readonly positions: readonly number[];
-  /** Release 0.7.0 refused or probably misread such a file, so asking breaks no script. */
-  readonly isGrave: boolean;
-  /** Release 0.8.0 imported such a file without asking, and may have read it correctly. */
-  readonly isStrict?: boolean;
 }
 
 export interface ReadTable {
@@ -68,11 +64,7 @@ const listTitles = ({ header }: Match, indexes: readonly number[]): string =>
 const nameColumn = ({ header }: Match, kind: string, index: number): string =>
   `--columns ${quoteWord(`${kind}=${readName(header.cells[index] ?? '').text}`)}`;
 
-export function doubtDirection(
-  match: Match,
-  indexes: readonly number[],
-  isGrave: boolean,
-): Doubt[] {
+export function doubtDirection(match: Match, indexes: readonly number[]): Doubt[] {
   const [first] = indexes;
   if (first === undefined) return [];
   const options =
@@ -80,19 +72,17 @@ export function doubtDirection(
       ? []
       : ['load', 'pv'].map((kind) => nameColumn(match, kind, first));
   const why = explain('errors.portal.doubtDirection', { columns: listTitles(match, indexes) });
-  return [{ topic: 'direction', why, options, positions: indexes.map((i) => i + 1), isGrave }];
+  return [{ topic: 'direction', why, options, positions: indexes.map((i) => i + 1) }];
 }
 
 function doubtUnit({ plan, unitless }: MappedTable): Doubt[] {
   if (unitless === undefined) return [];
-  const above = listAbove(plan).flatMap(({ cells }) => cells);
   return [
     {
       topic: 'unit',
       why: explain('errors.portal.doubtUnit', { column: unitless }),
       options: ['kWh', 'Wh', 'kW', 'W'].map((unit) => `--unit ${unit}`),
       positions: plan.energies.flatMap((one) => ((one.unit ?? one.titleUnit) ? [] : one.index + 1)),
-      isGrave: [...above, unitless].some((text) => /(^|[\s([_])(k?W|M?Wh)([)\]]|$)/.test(text)),
     },
   ];
 }
@@ -153,7 +143,7 @@ function doubtLeftOut(
     return `--columns ${quoteWord([...named].map((pair) => pair.join('=')).join())}`;
   });
   const positions = open.map((index) => index + 1);
-  return [{ topic: 'column', why, options: options.slice(0, 1), positions, isGrave: false }];
+  return [{ topic: 'column', why, options: options.slice(0, 1), positions }];
 }
 
 /** Takes the numbers' word on the columns that the titles leave open. */
@@ -182,14 +172,14 @@ export function doubtRevised({ match, findings }: Proposal): Doubt[] {
   if (indexes.length === 0) return [];
   const why = explain('errors.portal.doubtRevised', { columns: listTitles(match, indexes) });
   const positions = indexes.map((index) => index + 1);
-  return [{ topic: 'column', why, options: [], positions, isGrave: false, isStrict: true }];
+  return [{ topic: 'column', why, options: [], positions }];
 }
 
 /** "1,5," may be 1.5 and an empty cell, unless the columns add up as 1 and 5. */
 export const doubtCommas = ({ notes }: MappedTable, { findings }: Proposal): Doubt[] =>
   notes
     .filter(({ reason }) => reason === 'errors.portal.lastComma' && !findings?.hasDirections)
-    .map((why) => ({ topic: 'column', why, options: [], positions: [], isGrave: true }));
+    .map((why) => ({ topic: 'column', why, options: [], positions: [] }));
 
 /** `indexes` are columns that are left out without anybody having said so. */
 export const doubtColumns = (match: Match, indexes: readonly number[]): Doubt[] =>
@@ -206,7 +196,7 @@ export function doubtQuantity({ plan }: MappedTable): Doubt[] {
   if (partial === undefined) return [];
   const why = explain('errors.portal.doubtQuantity', { column: partial.title });
   const options = ['load', 'pv'].map((kind) => nameColumn(plan, kind, partial.index));
-  return [{ topic: 'quantity', why, options, positions: [partial.index + 1], isGrave: true }];
+  return [{ topic: 'quantity', why, options, positions: [partial.index + 1] }];
 }
 
 function doubtStamps({ notes, plan }: MappedTable): Doubt[] {
@@ -219,12 +209,11 @@ function doubtStamps({ notes, plan }: MappedTable): Doubt[] {
       options,
       positions,
     } as const;
-    if (note.reason === 'errors.portal.assumedStart') return [{ ...doubt, isGrave: false }];
-    if (note.reason === 'errors.portal.shiftedDays')
-      return [{ ...doubt, why: note, isGrave: true }];
+    if (note.reason === 'errors.portal.assumedStart') return [doubt];
+    if (note.reason === 'errors.portal.shiftedDays') return [{ ...doubt, why: note }];
     return note.reason === 'errors.portal.otherSpacing' ||
       note.reason === 'errors.portal.repeatedRows'
-      ? [{ ...doubt, why: note, options: [], isGrave: true }]
+      ? [{ ...doubt, why: note, options: [] }]
       : [];
   });
 }
@@ -233,7 +222,7 @@ function doubtStamps({ notes, plan }: MappedTable): Doubt[] {
 export const doubtLengths = ({ notes }: MappedTable): Doubt[] =>
   notes
     .filter(({ reason }) => reason === 'errors.portal.intervalChanges')
-    .map((why) => ({ topic: 'stamps', why, options: [], positions: [], isGrave: true }));
+    .map((why) => ({ topic: 'stamps', why, options: [], positions: [] }));
 
 /** A power beside the meter's readings may be a sample, and not the mean of its interval. */
 function doubtPower({ plan }: MappedTable): Doubt[] {
@@ -249,9 +238,7 @@ function doubtPower({ plan }: MappedTable): Doubt[] {
     register: listTitles(plan, [register]),
   });
   const options = [`${nameColumn(plan, 'load', register)} --registers`];
-  return [
-    { topic: 'column', why, options, positions: [register + 1, power.index + 1], isGrave: false },
-  ];
+  return [{ topic: 'column', why, options, positions: [register + 1, power.index + 1] }];
 }
 
 /** Too few values to refuse may still look like meter readings: large, and rising slowly. */
@@ -271,7 +258,7 @@ function doubtRegisters({ homes }: MappedTable): Doubt[] {
   );
   if (home === undefined) return [];
   const why = explain('errors.portal.doubtRegisters', { home: home.name });
-  return [{ topic: 'unit', why, options: ['--registers'], positions: [], isGrave: true }];
+  return [{ topic: 'unit', why, options: ['--registers'], positions: [] }];
 }
 
 /** An inverter's counter starts from zero, and may do so again each day. */
@@ -294,9 +281,7 @@ export function doubtCounters({ plan, homes }: MappedTable): Doubt[] {
   });
   if (home === undefined) return [];
   const why = explain('errors.portal.doubtCounter', { home: home.name });
-  return [
-    { topic: 'unit', why, options: ['--registers'], positions: [], isGrave: false, isStrict: true },
-  ];
+  return [{ topic: 'unit', why, options: ['--registers'], positions: [] }];
 }
 
 /** A title may contradict the OBIS code above it. */
@@ -305,7 +290,7 @@ export function doubtCodes({ plan }: MappedTable): Doubt[] {
   const coded = only?.holds && second === undefined ? findCodeAbove(plan, only.index) : undefined;
   const isFixed = plan.indexes('label').length === 0 && only?.holds !== 'net';
   if (!only || !coded || !isFixed || ROLES[coded] === only.holds) return [];
-  return doubtDirection(plan, [only.index], true).map((doubt) => ({ ...doubt, isStrict: true }));
+  return doubtDirection(plan, [only.index]);
 }
 
 /** What even a profile may leave open. */
@@ -374,16 +359,12 @@ export function listProposalDoubts(
   return [
     ...doubtRevised(proposal),
     ...doubtCommas(read, proposal),
-    ...(quantity.length > 0 ? quantity : doubtDirection(plan, undirected, false)),
+    ...(quantity.length > 0 ? quantity : doubtDirection(plan, undirected)),
     ...listOpenPoints(read, options),
     ...doubtLengths(read),
     ...doubtCounters(read),
     ...(isSaid || findings?.hasColumns ? [] : doubtPower(read)),
-    ...doubtUnexplained(proposal, open, options).map((doubt) => ({
-      ...doubt,
-      isStrict:
-        isSaid || doubt.positions.every((at) => readName(plan.header.cells[at - 1] ?? '').role),
-    })),
+    ...doubtUnexplained(proposal, open, options),
     ...(isSaid ? [] : doubtCodes(read)),
   ];
 }

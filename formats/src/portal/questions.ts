@@ -37,7 +37,6 @@ const ask = (topic: Doubt['topic'], why: Explanation, ...options: string[]): Dou
   why,
   options,
   positions: [],
-  isGrave: true,
 });
 
 export const GUESSED: Doubt = ask('column', explain('errors.portal.doubtGuess'));
@@ -168,7 +167,7 @@ function readGuess(given: Guess, options: DataOptions): ReadTable {
     ...doubtRevised(directed),
     ...doubtCommas(read, guess),
     ...assumed,
-    ...doubtDirection(plan, undirected, true),
+    ...doubtDirection(plan, undirected),
     ...listOpenPoints(read, options),
     ...(options.columns ? [] : doubtCodes(read)),
     ...doubtCounters(read),
@@ -176,7 +175,7 @@ function readGuess(given: Guess, options: DataOptions): ReadTable {
     ...doubtLengths(read),
     ...doubtUnexplained(guess, given.leftOut, options),
     ...doubtPreamble(read),
-  ].map((doubt) => ({ ...doubt, isGrave: true }));
+  ];
   // A guess is never stored unseen: an option counts as the answer to an earlier question.
   const isAnswered = options.unit ?? options.columns ?? options.dates ?? options.registers;
   const isBlind = plan.header.line === 0 || plan.mapping.labels !== undefined;

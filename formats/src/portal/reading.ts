@@ -117,7 +117,7 @@ function doubtSheets(sheets: readonly (string | undefined)[]): Doubt[] {
   if (others.length === 0) return [];
   const why = explain('errors.portal.doubtSheet', { chosen, others: others.join(', ') });
   const options = sheets.map((sheet = '') => `--sheet ${quoteWord(sheet)}`);
-  return [{ topic: 'sheet', why, options, positions: [], isGrave: false }];
+  return [{ topic: 'sheet', why, options, positions: [] }];
 }
 
 function redirect(match: Match, holds: MappedColumn['holds']): Match {
@@ -155,11 +155,8 @@ function readByProfile({ profile, matches, isExact }: Recognised, options: DataO
     if (direction !== undefined && direction !== read.plan.energies[0]?.holds)
       read = readMapped(redirect(found, direction), options);
     if (direction === undefined) {
-      const released = attempt(() =>
-        readByProposal([found.table], { ...options, asReleased: true }),
-      );
       const indexes = read.plan.energies.map(({ index }) => index);
-      doubts.push(...doubtDirection(found, indexes, released instanceof ProtocolError));
+      doubts.push(...doubtDirection(found, indexes));
     }
   }
   doubts.push(...listOpenPoints(read, options));
@@ -177,7 +174,6 @@ function readByProfile({ profile, matches, isExact }: Recognised, options: DataO
       why,
       options: settling,
       positions: extra.map((i) => i + 1),
-      isGrave: true,
     });
   }
   return { read, profile: profile.name, doubts, notes: [...describeExtras(found), ...read.notes] };
@@ -207,7 +203,7 @@ function readByProposal(tables: readonly Table[], options: DataOptions): ReadTab
   const why = explain('errors.portal.doubtOverlooked', { why: explainError(read) });
   return {
     ...plain,
-    doubts: [{ topic: 'column', why, options: [], positions: [], isGrave: true }, ...plain.doubts],
+    doubts: [{ topic: 'column', why, options: [], positions: [] }, ...plain.doubts],
   };
 }
 
@@ -258,7 +254,7 @@ function proposeInstead(
     profile: name,
     why: explainError(error),
   });
-  const doubt: Doubt = { topic: 'column', why, options: [], positions: [], isGrave: true };
+  const doubt: Doubt = { topic: 'column', why, options: [], positions: [] };
   return { ...proposed, doubts: [doubt, ...proposed.doubts] };
 }
 

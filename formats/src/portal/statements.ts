@@ -26,20 +26,18 @@ const UNIT_IN_TEXT = /(?:\bin |[([])([kM]?Wh?)(?:[)\]]|$)/i;
 const listTexts = (plan: Plan): string[][] =>
   listAbove(plan).map(({ cells }) => cells.flatMap((cell) => cell.split(/: */)).filter(Boolean));
 
-const createDoubt = (text: string, facts: Partial<Doubt>): Doubt => ({
+const createDoubt = (text: string): Doubt => ({
   topic: 'column',
   why: explain('errors.portal.doubtStatement', { text: text.slice(0, 80) }),
   options: [],
   positions: [],
-  isGrave: true,
-  ...facts,
 });
 
 function doubtMedium(plan: Plan): Doubt[] {
   const text = listTexts(plan)
     .flat()
     .find((cell) => OTHER_MEDIUM.test(plain(cell)));
-  return text === undefined ? [] : [createDoubt(text, {})];
+  return text === undefined ? [] : [createDoubt(text)];
 }
 
 /** For a table that nobody has confirmed: a zone or a factor above it may apply to its rows. */
@@ -54,7 +52,7 @@ export function doubtPreamble({ plan, calendar }: MappedTable): Doubt[] {
         (FACTOR.test(plain(text)) && /^(?!1([.,]0*)?$)\d+([.,]\d+)?$/.test(texts[i + 1] ?? '')),
     ),
   );
-  const doubts = found === undefined ? [] : [createDoubt(found.join(' '), { isGrave: false })];
+  const doubts = found === undefined ? [] : [createDoubt(found.join(' '))];
   return [...doubtMedium(plan), ...doubts];
 }
 
@@ -78,9 +76,7 @@ function doubtStatedUnit(plan: Plan): Doubt[] {
     const stated = titleUnit === undefined && unit !== undefined && findStatedUnit(plan, energy);
     if (!stated || stated === unit) continue;
     const why = explain('errors.portal.otherUnit', { found: stated, expected: unit });
-    return [
-      { topic: 'unit', why, options: [`--unit ${stated}`], positions: [index + 1], isGrave: true },
-    ];
+    return [{ topic: 'unit', why, options: [`--unit ${stated}`], positions: [index + 1] }];
   }
   return [];
 }
@@ -95,9 +91,7 @@ function doubtStatedDirection(read: MappedTable, options: DataOptions): Doubt[] 
   const kind = findMentionedDirection(plan, mapping.direction ? '' : only.title);
   if (mapping.direction === 'point' && kind === 'load') return coded;
   const stated = kind === undefined ? findHeldDirection(homes, options) : ROLES[kind];
-  return stated === undefined || stated === only.holds
-    ? coded
-    : doubtDirection(plan, [only.index], true);
+  return stated === undefined || stated === only.holds ? coded : doubtDirection(plan, [only.index]);
 }
 
 /** For a table that a profile has read. `isDirected`: its direction is settled or asked for. */

@@ -3,7 +3,7 @@
 // environment. A node of any other chain than a demo's ignores that.
 import { equalBytes } from '../../../core/src/bytes.js';
 import { parseAccount } from '../../../core/src/ids.js';
-import { readOwnGenesis } from '../../../launcher/src/setup/restore.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { printDiagnostic } from '../../../platform/src/print.js';
 import { TALLIES, type Tally } from '../../../state/src/confirmation/tables.js';

@@ -21,6 +21,8 @@ const draft = z.discriminatedUnion('task', [
         prices: z.partialRecord(z.enum(['retail', 'feedIn', 'price']), z.string().optional()),
         homesAddress: z.string(),
         recoveryCode: z.string().nullable(),
+        /** It is used once the founder has typed the code. */
+        backups: z.string().optional(),
       })
       .optional(),
     isConfirmed: z.boolean().optional(),

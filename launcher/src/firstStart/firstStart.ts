@@ -153,6 +153,7 @@ function checkEmpty({ folders: { community: folder } }: Launcher): void {
 }
 
 const none = z.strictObject({});
+const typedCode = restoreDecisions.pick({ recoveryCode: true });
 /** `today` confirms the machine's date after the restore of an old backup. */
 const ending = z.strictObject({ today: z.iso.date().optional() });
 const confirmation = z.strictObject({ isSure: z.boolean().refine((isSure) => isSure) });
@@ -214,8 +215,11 @@ const steps = {
       throw error;
     }
   }),
-  confirmFounding: defineFollowUp(none, (context, draft) => {
+  confirmFounding: defineFollowUp(typedCode, async (context, draft, { recoveryCode }) => {
     if (draft.task !== 'found' || draft.review === undefined) refuseStep();
+    const { backups } = draft.review;
+    if (backups !== undefined)
+      await (await loadFounding()).moveBackups(context.folders.community, backups, recoveryCode);
     startTask(context, { task: 'found', isConfirmed: true });
   }),
   inspectInvitation: defineStep({

@@ -7,18 +7,19 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { backUpIfDue } from '../../../community/src/backups/backUp.js';
-import { acceptFolder } from '../../../community/src/backups/claim.js';
+import { setBackupFolder } from '../../../community/src/backups/folder.js';
 import { checkBackupFolder } from '../../../community/src/backups/folderAccess.js';
 import type { Launcher, StepContext } from '../server/steps.js';
 import { openOffice } from '../../../community/src/office/open.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';
 import { createFirstCode } from '../../../community/src/recovery/code.js';
+import { requireEncryption } from '../../../community/src/recovery/encryption.js';
 import type { Office } from '../../../community/src/register/office.js';
 import * as answers from '../setup/answers.js';
 import { createCommunity, finishSetUp } from '../setup/create.js';
 import { ALL_HOSTS, ALL_IPV4, findOwnHost } from '../../../community/src/neighbours/hosts.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from '../setup/ports.js';
-import { readOwnGenesis } from '../setup/restore.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import type { DraftOf } from './draft.js';
 import type { foundingAnswers } from './forms.js';
 import type { Job } from './job.js';
@@ -68,7 +69,6 @@ export async function createFolder(
   const [dir, host] = [launcher.folders.community, findListenHost(launcher)];
   const ports = await findFreePorts(launcher.port === 0 ? ANY_PORTS : USUAL_PORTS, host);
   const { config } = await createCommunity({ ...given, dir, host, ports }).catch(explainInterval);
-  if (given.backups !== undefined) acceptFolder(config);
   const options = loadOptions(config);
   const { name, markets, currency } = readOwnGenesis(options);
   const [, , homesHost, , port] = options.homes.address?.split('/') ?? [];
@@ -81,7 +81,15 @@ export async function createFolder(
     prices: { retail: given.retail, feedIn: given.feedIn, price: given.price },
     homesAddress: `${homesHost?.includes(':') ? `[${homesHost}]` : homesHost}:${port}`,
     recoveryCode: (await useRegister(dir, createFirstCode)) ?? null,
+    backups: given.backups,
   };
+}
+
+/** Throws USAGE and NOT_ALLOWED for a wrong code, and NOT_READY without one. */
+export async function moveBackups(dir: string, folder: string, code?: string): Promise<void> {
+  const config = join(dir, 'node.toml');
+  await useRegister(dir, (register) => requireEncryption({ config, register }, code));
+  setBackupFolder(config, folder);
 }
 
 /** Starts a founded or restored community, and does what needs its node. It can be repeated. */

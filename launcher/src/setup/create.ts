@@ -4,7 +4,6 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { stringify } from 'smol-toml';
 import { z } from 'zod';
-import { MAX_CLOCK_JUMP_DAYS } from '../../../community/src/office/nodeFile.js';
 import { defineMeta } from '../../../community/src/register/database.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { parseDecimal } from '../../../core/src/decimal.js';
@@ -34,7 +33,6 @@ import {
 } from '../../../community/src/neighbours/hosts.js';
 import { requestFirstCode } from '../../../community/src/recovery/code.js';
 import { readCommunity, writeCommunity } from '../../../community/src/register/community.js';
-import { changeSettings, mapSwitches } from '../../../community/src/register/settingTable.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';
 import { findSettings } from '../../../community/src/register/settings.js';
 import { publishTariff } from '../../../community/src/sharing/publishPrices.js';
@@ -62,7 +60,6 @@ export interface NewCommunity {
   readonly from?: string | undefined;
   /** Where members reach their pages. */
   readonly url?: string | undefined;
-  readonly backups?: string | undefined;
   /** See `findFreePorts`. */
   readonly ports: Ports;
   /** The address on which neighbours' nodes and home programs are awaited; by default all. */
@@ -85,14 +82,6 @@ export const SCRYPT_N = 2 ** 12;
 const PASSWORD_BYTES = 24;
 /** Marks a folder whose content is left from an interrupted setup. */
 const UNFINISHED = 'setup.part';
-/** A new community bills the DSO's shares where its files carry them, and rounds on every day. */
-export const SHARING_DEFAULTS = {
-  key: 'as-delivered',
-  fallbackKey: 'dynamic',
-  onDifference: 'stop',
-  closedDays: 'correct',
-  roundFrom: '1970-01-01',
-} as const;
 const PRIVATE = { flag: 'wx', mode: 0o600, flush: true } as const;
 
 const firstTariffSchema = z.object({
@@ -152,9 +141,8 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
   return createSetupGenesis({ name, currency, market, consensus: given.consensus, ...keys });
 }
 
-function createOptions({ ports, backups, ...given }: NewCommunity) {
+function createOptions({ ports, ...given }: NewCommunity) {
   const host = answers.parseHost(given.host);
-  const isSharing = hasTrait(answers.parseMarket(given.market), 'publishesBooks');
   const url = given.url === undefined ? undefined : answers.parseUrl(given.url);
   const needsDso = hasTrait(answers.parseMarket(given.market), 'takesDsoPrices');
   return {
@@ -166,7 +154,6 @@ function createOptions({ ports, backups, ...given }: NewCommunity) {
     ...(host === ALL_HOSTS && { ipv6: true }),
     // A community of this size has too few signatures to be worth the threads' memory.
     verifyWorkers: 0,
-    maxClockJumpDays: MAX_CLOCK_JUMP_DAYS[isSharing ? 'sharing' : 'prepaid'],
     keys: { file: 'keys/node.json', ...(needsDso && { grid: 'keys/grid.json' }) },
     rpc: { host: '127.0.0.1', port: ports.rpc, tokens: 'tokens.json' },
     homes: {
@@ -178,9 +165,7 @@ function createOptions({ ports, backups, ...given }: NewCommunity) {
     },
     console: {
       port: ports.console,
-      continuousBackups: true,
       ...(url !== undefined && { url }),
-      ...(backups !== undefined && { backups: resolve(backups) }),
     },
   };
 }
@@ -234,10 +219,6 @@ export async function createCommunity(given: NewCommunity): Promise<CreatedCommu
     (register) =>
       register.transact(() => {
         writeCommunity(register, { name, zone, country, language });
-        changeSettings(
-          register,
-          mapSwitches(() => true),
-        );
         requestFirstCode(register);
         if (retail === undefined) register.writeMeta(FIRST_TARIFF_META, { fromDay, price });
       }),
@@ -257,8 +238,7 @@ export async function finishSetUp(office: Office): Promise<void> {
   const first = register.readMeta(FIRST_TARIFF_META);
   if (!first) return;
   const { name, zone } = readCommunity(register);
-  if (findSettings(register) === undefined)
-    await setUpSharing(register, client, { name, zone, ...SHARING_DEFAULTS });
+  if (findSettings(register) === undefined) await setUpSharing(register, client, { name, zone });
   const unindexed = { index: undefined, factorPpm: 0n, floor: undefined, cap: undefined };
   const price = [{ ...ALWAYS, ...unindexed, base: toUnits(first.price) }];
   const prices = { buy: price, sell: price, restBuy: undefined, restSell: undefined };

@@ -4,7 +4,6 @@ import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stringify } from 'smol-toml';
-import { MAX_CLOCK_JUMP_DAYS } from '../../../community/src/office/nodeFile.js';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { encode, tryDecode } from '../../../core/src/codec/codec.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
@@ -17,7 +16,6 @@ import {
   machineRequest,
 } from '../../../core/src/joining.js';
 import { MAX_DIRECT_MESSAGE_BYTES } from '../../../core/src/limits.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { isPeerAddress, NO_LISTEN } from '../../../core/src/peerAddress.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -29,7 +27,7 @@ import { readKeyFile, writeKeyFile } from '../../../platform/src/keyfile.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { checkUnused, markFinished, prepareFolder, SCRYPT_N } from './create.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
-import { readOwnGenesis } from './restore.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import { firstLineOf } from '../../../operator/src/keys/keystore.js';
 import { pause } from '../../../operator/src/signing/submit.js';
 
@@ -120,8 +118,7 @@ export async function joinCommunity(
   { dir, rpcPort, votesPort, signal }: JoinOptions,
 ): Promise<void> {
   const genesis = await waitForAdmission(invitation, prepareKey(dir), signal);
-  const { markets } = readInvitedGenesis(genesis, invitation);
-  const isSharing = markets.every(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'));
+  readInvitedGenesis(genesis, invitation);
   const { publicKey, address } = invitation.centre;
   const options = {
     name: 'neighbour',
@@ -131,7 +128,6 @@ export async function joinCommunity(
     ipv6: true,
     verifyWorkers: 0,
     snapshotSync: true,
-    maxClockJumpDays: MAX_CLOCK_JUMP_DAYS[isSharing ? 'sharing' : 'prepaid'],
     keys: { file: 'keys/node.json' },
     rpc: { host: '127.0.0.1', port: rpcPort, tokens: 'tokens.json' },
     ...(votesPort !== undefined && { votes: { port: votesPort } }),

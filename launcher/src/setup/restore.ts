@@ -12,12 +12,11 @@ import { restoreBackup } from '../../../node/src/backup/restore.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import type { RecoveryKeys } from '../../../node/src/registerCopy/sealing.js';
 import { createDirectories, replaceFile } from '../../../platform/src/directory.js';
-import { readGenesisFile } from '../../../node/src/process/process.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import { assertKeyUnused } from '../../../node/src/signer/assertUnused.js';
 import { openStoredState } from '../../../node/src/start.js';
 import { hasStore, withStore } from '../../../node/src/store/stopped.js';
 import { allValidators } from '../../../state/src/changes/set.js';
-import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { ACCOUNTS } from '../../../state/src/schema.js';
 import { isSuspended } from '../../../state/src/tx/context.js';
 import { World } from '../../../state/src/world.js';
@@ -28,7 +27,6 @@ import { findNewestPoint } from '../../../community/src/backups/continuous.js';
 import { formatLocalUrl, formatPublicUrl } from '../../../community/src/office/open.js';
 import {
   expectEarlierBackups,
-  isContinuous,
   isRestoreUnfinished,
   RESTORED,
 } from '../../../community/src/backups/claim.js';
@@ -67,9 +65,6 @@ const PROOF_MS = 3000;
 const STEADY_MS = 3000;
 const FINALITY_MS = 10_000;
 const POLL_MS = 200;
-
-export const readOwnGenesis = ({ genesis, dataDir }: NodeOptions): Genesis =>
-  readGenesisFile(genesis ?? join(dataDir, 'genesis.json'));
 
 async function checkOldMachineOff(options: NodeOptions): Promise<void> {
   const chainId = toHex(readOwnGenesis(options).chainId);
@@ -368,8 +363,7 @@ export async function finishRestore(
   withoutNeighbours: boolean,
   options: FinishOptions = {},
 ): Promise<boolean> {
-  const node = loadOptions(join(dir, 'node.toml'));
-  const { dataDir } = node;
+  const { dataDir } = loadOptions(join(dir, 'node.toml'));
   if (withoutNeighbours) updateRestoreFacts(dir, { awaitsCopy: false });
   if (readBackupFacts(dir).awaitsCopy) throw refuseWithoutCopy(dir);
   const chain = await askOthers(dir, withoutNeighbours, options);
@@ -377,9 +371,7 @@ export async function finishRestore(
   // Earlier releases left this file empty.
   const facts = readBackupFacts(dir);
   const testimony = addBackupLoss(readTestimony(dataDir, chain), chain, facts);
-  // Without continuous backups every restore loses blocks, and scripts expect it to finish.
-  const mayLose = options.acceptsLoss === true || !isContinuous(node);
-  if (chain.isSoleValidator && testimony.lost !== undefined && !mayLose)
+  if (chain.isSoleValidator && testimony.lost !== undefined && options.acceptsLoss !== true)
     throw refuseLoss(dir, chain, testimony.lost);
   writeRestoreRecord(dir, {
     ...facts,

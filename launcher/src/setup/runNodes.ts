@@ -17,6 +17,7 @@ import {
 import { programVersion } from '../../../operator/src/installation.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import { watchRegister } from '../../../community/src/recovery/watch.js';
+import { migrateFolder } from './migrateFolder.js';
 
 /** Most nodes never get a live reading, and so never load the register's code. */
 function loadLiveSink(config: string): (batch: LiveBatch) => Promise<bigint> {
@@ -51,13 +52,20 @@ export interface RunOptions extends Pick<ProcessOptions, 'logTo'> {
   readonly page?: PageWatcher;
 }
 
+async function prepareNode(file: string, given: Overrides = {}) {
+  const found = loadOptions(file, given);
+  const follower = BackupFollower.prepare(file, found);
+  const { overrides, notes } = await migrateFolder(file, found, () => follower?.saveUnmigrated());
+  return { file, options: loadOptions(file, { ...overrides, ...given }), follower, notes };
+}
+
 /** Resolves with the exit status, after a signal or a fatal error. */
 export async function runNodes(configs: readonly string[], given: RunOptions): Promise<number> {
-  const nodes = configs.map((file) => ({ file, options: loadOptions(file, given.overrides) }));
+  const nodes = [];
+  for (const file of configs) nodes.push(await prepareNode(file, given.overrides));
   const version = programVersion();
-  const followers = nodes.map(({ file, options }) => BackupFollower.prepare(file, options));
   const status = await runProcess(
-    nodes.map(({ file, options }, i) => {
+    nodes.map(({ file, options, follower, notes }) => {
       const password = given.password ?? findKeptPassword(keyFileOf(options));
       const startConsole = options.console
         ? createCentreStarter(file, options, given.page)
@@ -66,7 +74,8 @@ export async function runNodes(configs: readonly string[], given: RunOptions): P
       const onStarted: ProcessOptions['onStarted'] = (seed, log) => {
         if (startConsole) startConsole({ seed, tokens }, log);
         else given.page?.onReady(undefined);
-        followers[i]?.start(log);
+        for (const note of notes) log.warn({}, note);
+        follower?.start(log);
         const { grid } = options.keys;
         if (grid) void import('./ownGrid.js').then((own) => own.startOwnGrid(file, grid, log));
       };
@@ -82,6 +91,6 @@ export async function runNodes(configs: readonly string[], given: RunOptions): P
       };
     }),
   );
-  await Promise.all(followers.map((follower) => follower?.stop()));
+  await Promise.all(nodes.map(({ follower }) => follower?.stop()));
   return status;
 }

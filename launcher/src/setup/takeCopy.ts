@@ -9,7 +9,6 @@ import { compareProgress, measureProgress } from '../../../community/src/recover
 import { type FoundCopy, fetchPieces } from '../../../community/src/recovery/findCopies.js';
 import { findCopies } from '../../../community/src/recovery/findCopies.js';
 import { type FetchedCopy, installCopy } from '../../../community/src/recovery/install.js';
-import { readSetting } from '../../../community/src/register/settingTable.js';
 import { recordRegisterCopy, updateRestoreFacts } from './restore.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
@@ -107,11 +106,6 @@ export async function takeNewerCopy(
     return;
   }
   const config = join(dir, 'node.toml');
-  const awaitsCopy =
-    hasRegister(dir) &&
-    (await useRegister(dir, (register) => readSetting(register, 'awaitsRecoveryCopy'), {
-      skipsUpkeep: true,
-    }));
   const take = async (client: RpcClient): Promise<void> => {
     if ((await client.call('node_peers', {})).peers.length === 0) {
       await awaitUnknownPeers(client);
@@ -124,7 +118,7 @@ export async function takeNewerCopy(
       report?.({ kind: 'noCopy' });
     });
     if (fetched && (await isWorthTaking(recovery, fetched))) await takeCopy(recovery, fetched);
-    updateRestoreFacts(dir, { awaitsCopy: !fetched && awaitsCopy });
+    updateRestoreFacts(dir, { awaitsCopy: !fetched });
   };
   createDirectories(locateSeenHeights(loadOptions(config).dataDir));
   await useOwnNode(config, take, { report });

@@ -2,7 +2,7 @@
 // centre (docs/operators/validators.md).
 import { randomBytes } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { publicKeyOf } from '../../../core/src/ed25519.js';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -22,7 +22,7 @@ import { SCRYPT_N } from './create.js';
 import { findOwnHost } from '../../../community/src/neighbours/hosts.js';
 import { editNodeFile } from '../../../community/src/office/nodeFile.js';
 import { ANY_PORTS, findFreePorts, USUAL_PORTS } from './ports.js';
-import { readOwnGenesis } from './restore.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 
 export type Takeover =
   | { readonly status: 'centre' }
@@ -112,7 +112,6 @@ export async function requestCentreRole(
 /** As the options of `busbar setup`. */
 export interface CentreSettings {
   readonly url?: string | undefined;
-  readonly backups?: string | undefined;
   readonly host?: string | undefined;
   /** The console's port; 0 lets the system choose all ports. */
   readonly port?: number | undefined;
@@ -136,9 +135,8 @@ export async function becomeCentre(config: string, given: CentreSettings = {}): 
     file.role = 'centre';
     // The console takes the place of the voting page, whose port this node holds.
     const port = given.port || (file.votes?.port ?? free.console);
-    file.console ??= { port, continuousBackups: true };
+    file.console ??= { port };
     if (url !== undefined) file.console.url = url;
-    if (given.backups !== undefined) file.console.backups = resolve(given.backups);
     if (needsDso && existsSync(findGridFile(config)))
       file.keys = { grid: 'keys/grid.json', ...file.keys };
     delete file.votes;

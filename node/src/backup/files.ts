@@ -16,6 +16,7 @@ import type { PackedFile } from './pack.js';
 export const OPTIONS = 'node.toml';
 export const GENESIS = 'genesis.json';
 const KEY = 'keys/node.json';
+/** Only in backups of earlier releases. */
 const BEACON_KEY = 'keys/beacon.json';
 const GRID_KEY = 'keys/grid.json';
 const TOKENS = 'tokens.json';
@@ -58,7 +59,7 @@ const tableOf = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 
 /** The options with the paths that hold after `restore`; as they were written, where they do. */
-function optionsText(config: string, beaconFile: string | undefined): string {
+function optionsText(config: string, { listen }: NodeOptions): string {
   const text = readTextFile(config);
   const file = parse(text);
   const [keys, rpc] = [tableOf(file.keys), tableOf(file.rpc)];
@@ -66,25 +67,23 @@ function optionsText(config: string, beaconFile: string | undefined): string {
     file.dataDir === DATA &&
     file.genesis === GENESIS &&
     keys.file === KEY &&
-    keys.beaconFile === beaconFile &&
+    file.listen === listen &&
     (rpc.tokens === undefined || rpc.tokens === TOKENS);
   if (isSo) return text;
-  const own = { file: KEY, ...(beaconFile === undefined ? {} : { beaconFile }) };
   const tokens = rpc.tokens === undefined ? {} : { rpc: { ...rpc, tokens: TOKENS } };
-  const paths = { dataDir: DATA, genesis: GENESIS, keys: { ...keys, ...own } };
-  return stringify({ ...file, ...paths, ...tokens });
+  const paths = { dataDir: DATA, genesis: GENESIS, keys: { ...keys, file: KEY } };
+  return stringify({ ...file, listen, ...paths, ...tokens });
 }
 
 /** Where the files lie, by their names in a backup. Some may not exist. */
 export function locateNodeFiles(config: string, options: NodeOptions) {
-  const { dataDir, genesis = join(dataDir, GENESIS), keys, rpc } = options;
+  const { dataDir, genesis = join(dataDir, GENESIS), rpc } = options;
   const beside = [UPGRADES, MACHINE_INVITATIONS]
     .filter((folder) => existsSync(join(dataDir, folder)))
     .flatMap((folder) => readdirSync(join(dataDir, folder)).map((name) => `${folder}/${name}`));
   const places: readonly (readonly [name: string, path: string | undefined])[] = [
     [GENESIS, genesis],
     [KEY, keyFileOf(options)],
-    [BEACON_KEY, keys.beaconFile],
     [GRID_KEY, join(dirname(config), GRID_KEY)],
     [TOKENS, rpc.tokens],
     [`${DATA}/${INVITATIONS_FILE}`, join(dataDir, INVITATIONS_FILE)],
@@ -104,6 +103,6 @@ export function filesOfNode(config: string): readonly PackedFile[] {
       ? [{ name, from: readBoundedFile(path) }]
       : [],
   );
-  const text = optionsText(config, options.keys.beaconFile && BEACON_KEY);
+  const text = optionsText(config, options);
   return [{ name: OPTIONS, from: new TextEncoder().encode(text) }, ...found];
 }

@@ -46,12 +46,6 @@ export function lockBackups(dataDir: string, publicKey: Uint8Array, kept?: Lock)
   changeLock(dataDir, key, { sealed });
 }
 
-/** The repository then holds its own key, so nothing in it has to be written again. */
-export function unlockBackups(dataDir: string): void {
-  const key = findBackupKey(dataDir);
-  if (key !== undefined) changeLock(dataDir, key, { sealed: {}, open: toHex(key) });
-}
-
 /** Undefined if the text is damaged. */
 export function parseLock(text: string): Lock | undefined {
   try {

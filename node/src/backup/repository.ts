@@ -11,11 +11,11 @@
 import { randomBytes } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { lchown, mkdir, open, readdir, readFile, rename, stat, statfs } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { ownerOf } from '../process/owner.js';
 import { imageIn } from '../image/file.js';
 import type { BackupKey } from './encryption.js';
-import { adoptKey, isKeyDamaged, LOCK_FILES, readLocks } from './lock.js';
+import { adoptKey, findClosedLock, isKeyDamaged, LOCK_FILES, readLocks } from './lock.js';
 import { BackupError, type Claim, findState, writeState } from './state.js';
 
 export const OWNER = 'owner';
@@ -82,7 +82,24 @@ async function writeSynced(path: string, text: string, dataDir: string): Promise
   await syncFolder(dirname(path));
 }
 
+/** Names end with this many digits of the chain's id, and begin with a part of the node's key. */
+const CHAIN_DIGITS = 8;
+
+/**
+ * Outside the node's folder, only encrypted backups begin. Those that an earlier release has begun
+ * there go on until the operator has typed the recovery code.
+ */
+async function checkEncrypted(dataDir: string, { repository, isInside }: Claim): Promise<void> {
+  if (findClosedLock(dataDir) !== undefined) return;
+  const [folder, prefix] = [dirname(repository), basename(repository).slice(0, -CHAIN_DIGITS)];
+  const place = await stat(folder).catch(ifAbsent(undefined));
+  if (isInside && (place === undefined || place.dev === statSync(dataDir).dev)) return;
+  if ((await listNames(folder)).some((name) => name.startsWith(prefix))) return;
+  throw new BackupError(repository, { kind: 'unencrypted' });
+}
+
 async function takeRepository(dataDir: string, claim: Claim): Promise<void> {
+  await checkEncrypted(dataDir, claim);
   await createFolder(locateChain(claim), dataDir);
   await writeSynced(join(claim.repository, OWNER), `${OWNER_HEAD}${claim.generation}\n`, dataDir);
   const now = findState(dataDir, 'claim');

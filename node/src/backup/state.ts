@@ -19,6 +19,7 @@ const problemKind = z.enum([
   'behind',
   'registerDamaged',
   'locked',
+  'unencrypted',
 ]);
 /** `cause` is the system's error code. */
 const problem = z.object({ kind: problemKind, cause: z.string().optional() });
@@ -75,7 +76,7 @@ export const lockForm = z.object({
   sealed: z.record(hex, hex),
   /** Of two locks for one key, the later counts. */
   changedMs: z.int(),
-  /** The key itself, once encryption has been turned off. */
+  /** The key itself, where an earlier release has turned encryption off. */
   open: hex.optional(),
 });
 export type Lock = z.infer<typeof lockForm>;
@@ -165,6 +166,9 @@ const REMEDIES: Readonly<Record<BackupProblem['kind'], string>> = {
   locked:
     "is encrypted with a key that this machine lacks: enter its recovery code in the console's " +
     `settings, or ${OTHER_DISK}`,
+  unencrypted:
+    "is not begun, because it would leave Busbar's folder unencrypted: type the recovery code in " +
+    'the console under Settings, Backups, or give it to busbar setup --recovery-code',
   registerDamaged:
     "is not updated, because this machine's member register is damaged: check this machine's " +
     `disk, and ${RESTORE}`,

@@ -3,8 +3,10 @@
 // that commands can judge the clock while the node is off.
 import { join } from 'node:path';
 import { CLOCK_BEHIND_MS } from '../../../core/src/limits.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { replaceFile } from '../../../platform/src/directory.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
 
@@ -27,6 +29,19 @@ export function readTrustedMs(dataDir: string): number | undefined {
 export function writeTrustedMs(dataDir: string, trustedMs: number): void {
   replaceFile(locateFile(dataDir), `${JSON.stringify({ trustedMs })}\n`);
   giveTo(ownerOf(dataDir), locateFile(dataDir));
+}
+
+/** A prepaid market bills every period that its clock skips, so it tolerates less. */
+export const MAX_CLOCK_JUMP_DAYS = { sharing: 45, prepaid: 2 } as const;
+
+/** The option, or its default. A demo chain has none, because its clock jumps on purpose. */
+export function findMaxJumpDays(
+  { maxClockJumpDays }: { readonly maxClockJumpDays?: number | undefined },
+  { demo, markets }: Pick<Genesis, 'demo' | 'markets'>,
+): number | undefined {
+  if (maxClockJumpDays !== undefined || demo) return maxClockJumpDays;
+  const isSharing = markets.every(({ mechanism }) => hasTrait(mechanism, 'publishesBooks'));
+  return MAX_CLOCK_JUMP_DAYS[isSharing ? 'sharing' : 'prepaid'];
 }
 
 export interface ClockReading {

@@ -1,4 +1,5 @@
 // Reads a genesis file. It is apart from process.ts so that a thread need not load a whole node.
+import { join } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
 import {
   type Genesis,
@@ -6,6 +7,8 @@ import {
   readGenesis,
 } from '../../../state/src/genesis/genesis.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
+import type { NodeOptions } from '../config.js';
+import { checkedBefore } from './checkedGenesis.js';
 
 /** Throws GENESIS where the file is no genesis. */
 export function readGenesisFile(path: string, options: GenesisOptions = {}): Genesis {
@@ -17,3 +20,9 @@ export function readGenesisFile(path: string, options: GenesisOptions = {}): Gen
   }
   return readGenesis(json, options);
 }
+
+/** That of the node with these options. Throws GENESIS. */
+export const readOwnGenesis = ({ genesis, dataDir }: NodeOptions): Genesis =>
+  readGenesisFile(genesis ?? join(dataDir, 'genesis.json'), {
+    checkedBefore: checkedBefore(dataDir),
+  });

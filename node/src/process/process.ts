@@ -10,6 +10,7 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { LAYOUT } from '../../../state/src/sheets/tables.js';
 import { doubtsOf } from '../../../rpc/src/server/access.js';
 import { orElse } from '../query/answering.js';
+import { findMaxJumpDays } from '../clockGuard/trustedTime.js';
 import { checkedBefore, noteChecked } from './checkedGenesis.js';
 import { readGenesisFile } from './genesisFile.js';
 import { createNodeClock } from '../clock.js';
@@ -235,7 +236,7 @@ async function start(
     retentionDays: options.retentionDays,
     snapshotSync: options.snapshotSync,
     clock: createNodeClock(genesis, steppedClock),
-    maxClockJumpDays: options.maxClockJumpDays,
+    maxClockJumpDays: findMaxJumpDays(options, genesis),
     log,
     counters: countersOf(metrics),
     metrics: options.metrics ? () => metrics.expose() : undefined,

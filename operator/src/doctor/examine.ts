@@ -8,11 +8,9 @@ import { FULL_CREDIT } from '../../../core/src/draw.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
-import { chainOf } from '../../../state/src/genesis/start.js';
-import { adviseUpgrade } from '../../../node/src/upgrades/advice.js';
 import { readGenesisJson } from '../genesis/genesisFile.js';
 import { readSystemTime } from '../../../node/src/clockGuard/systemTime.js';
-import { listDateFindings, listDateNotes } from './date.js';
+import { listDateFindings } from './date.js';
 import {
   committeeOf,
   communityFindings,
@@ -33,6 +31,7 @@ import {
   memoryFindings,
 } from './machine.js';
 import { portFindings } from './ports.js';
+import { reportGenesisSettings, reportSettings, type SettingsReport } from './settings.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { askRunning, hasOutage, type Running, runningFindings } from './running.js';
 
@@ -111,7 +110,7 @@ export async function examine({ config, genesis: file = '', tell }: Wish): Promi
   const running = await askRunning(config);
   const own =
     running === undefined
-      ? [...(await portFindings(options)), ...listDateFindings(options)]
+      ? [...(await portFindings(options)), ...listDateFindings(options, genesis)]
       : runningFindings(running);
   const before = [...folderFindings({ config, options, genesis }), ...strayGenesis(config), ...own];
   return chainAndMachine({ genesis, tell, options, running, before });
@@ -163,12 +162,14 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
     dataDir === undefined
       ? undefined
       : lookAtDisk({ dataDir, genesis, speed, homes, backupRatio, keptDays: running?.keptDays });
+  const settings = inspectSettings(subject);
   const findings = [
     ...early,
     ...(disk === undefined ? [] : diskFindings(disk, consensus)),
     ...(options === undefined ? [] : listBackupFindings(options, running !== undefined)),
     ...(seats.length === 1 && isFromSetUp(genesis) ? [] : communityFindings(seats)),
     ...centreFindings(genesis),
+    ...settings.findings,
     ...listNativeFindings(),
     ...memoryFindings(homes, memoryBytes(), running?.layout ?? genesis.layout),
     ...(speed === undefined ? [] : speedFindings(speed, genesis, homes)),
@@ -182,7 +183,7 @@ async function chainAndMachine(subject: Subject): Promise<Examined> {
     name: running?.status.name ?? options?.name ?? genesis.name,
     isRunning: running !== undefined,
     findings: worstFirst(findings),
-    notes: [...listNotes(subject), ...listDateNotes(options, seats.length)],
+    notes: settings.notes,
     lines: [
       ...describeChain(subject, seats),
       `machine  ${machine.join('; ')}`,
@@ -206,12 +207,15 @@ function describeChain({ genesis, options, running }: Subject, seats: readonly S
   ];
 }
 
-/** Only a running node knows whether its chain was upgraded since the genesis file. */
-function listNotes({ genesis, options, running }: Subject): readonly string[] {
-  if (running !== undefined) return (running.why.notes ?? []).map(({ detail }) => detail);
-  const advice = adviseUpgrade(chainOf(genesis).version);
-  if (advice === undefined) return [];
-  return [options === undefined ? advice : `unless it has been upgraded since genesis, ${advice}`];
+/** Only a running node knows of votes since the genesis file. */
+function inspectSettings({ genesis, options, running }: Subject): SettingsReport {
+  const { demo } = genesis;
+  if (running !== undefined)
+    return reportSettings(running.missing, { demo, version: Number(running.status.rules.version) });
+  const report = reportGenesisSettings(genesis);
+  if (options === undefined || !existsSync(join(options.dataDir, 'store'))) return report;
+  const atGenesis = report.findings.map(({ what }) => `unless a vote has added it, ${what}`);
+  return { findings: [], notes: [...atGenesis, ...report.notes] };
 }
 
 const rateLine = ({ rate }: Genesis): string =>

@@ -12,6 +12,7 @@ export interface Finding {
     | 'centres'
     | 'addresses'
     | 'genesis'
+    | 'settings'
     | 'options'
     | 'key'
     | 'files'

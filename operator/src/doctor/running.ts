@@ -4,6 +4,7 @@ import { type ResultOf, type RpcClient } from '../../../rpc/src/client/typedClie
 import { MIN_TOLERANT_SET } from '../../../core/src/validators.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { addressIn, connectTo } from '../connection/client.js';
+import { type PlannedSetting, planSettings } from '../governance/proposeSettings.js';
 import type { Seat } from './community.js';
 import { readDiagnosis } from './diagnosis.js';
 import { type Finding, fault, warning } from './finding.js';
@@ -20,6 +21,7 @@ export interface Running {
   /** For how long this node keeps blocks at present; 0: for good. */
   readonly keptDays?: number;
   readonly layout?: string | undefined;
+  readonly missing: readonly PlannedSetting[];
   readonly ties: ResultOf<'tie_list'>['ties'];
   /** Absent for a node of a release that cannot survey its network. */
   readonly network?: NetworkVerdict | undefined;
@@ -66,7 +68,8 @@ async function ask(client: RpcClient): Promise<Running> {
   const { layout } = await client.call('chain_parameters', {});
   const kept = await fetchRetention(client);
   const keptDays = kept === undefined ? 0 : computeKeptDays(kept);
-  return { status, why, seats, homes: Number(homes), layout, ties, keptDays };
+  const missing = await planSettings(client);
+  return { status, why, seats, homes: Number(homes), layout, ties, keptDays, missing };
 }
 
 /** What is still needed, such as a month without invoices, prolongs the retention. */

@@ -2,6 +2,7 @@
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { consolePart } from '../../../messages/generated/console.js';
+import { defer } from '../kit/deferred.js';
 import { loadWithWords, selectWords } from '../show/language.js';
 import { unit } from '../show/numbers.js';
 import { renew } from '../source/renew.js';
@@ -45,7 +46,12 @@ function View({ name }: { readonly name: ViewName }): JSX.Element | null {
   return loaded === undefined ? null : <loaded.Part />;
 }
 
+const EncryptSheet = defer(
+  async () => (await import('./views/settings/backupSheets.js')).EncryptSheet,
+);
+
 export function Frame(): JSX.Element {
+  const [hasAsked, setAsked] = useState(false);
   const query = useQuery('session', {});
   const { data } = query;
   useEffect(() => {
@@ -70,6 +76,9 @@ export function Frame(): JSX.Element {
         )}
         {data?.isReadOnly && <p class="note">{words().readOnly}</p>}
         {session.value === undefined ? <Notice of={query} /> : <View key={view} name={view} />}
+        {data?.needsEncryption && !data.isReadOnly && !hasAsked && (
+          <EncryptSheet onClose={() => setAsked(true)} />
+        )}
       </Main>
     </div>
   );

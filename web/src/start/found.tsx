@@ -257,6 +257,8 @@ export function Review({ review }: { readonly review: NonNullable<Progress['revi
     [found.interval, found.minutes({ count: review.intervalMinutes })],
     ...(kind === 'sharing' ? [] : [[found.homesHost, review.homesAddress]]),
   ];
+  const confirm = ({ recoveryCode }: Readonly<Record<string, string>>) =>
+    action.run(() => takeStep('confirmFounding', { recoveryCode }));
   const change = () =>
     action.run(async () => {
       location.hash = 'found';
@@ -271,9 +273,14 @@ export function Review({ review }: { readonly review: NonNullable<Progress['revi
           </li>
         ))}
       </ul>
-      <Form onSubmit={() => action.run(() => takeStep('confirmFounding', {}))}>
+      <Form onSubmit={confirm}>
         {review.recoveryCode !== null && (
           <RecoveryCode name={review.name} code={review.recoveryCode} />
+        )}
+        {review.backups !== undefined && (
+          <Field label={text.typeCode} hint={text.typeCodeHint}>
+            <input name="recoveryCode" required autocomplete="off" spellcheck={false} />
+          </Field>
         )}
         <Outcome of={action} />
         <div class="actions">

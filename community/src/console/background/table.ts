@@ -22,6 +22,7 @@ import { openBooks } from '../../sharing/books.js';
 import { fetchMissingPrices, findPriceSource } from '../../sharing/fetchedPrices.js';
 import { prepareViews } from '../prepareViews.js';
 import { type FailingJob, type JobKind, listFailing } from '../jobStates.js';
+import { continueTasks, hasConfirmedTasks } from '../tasks.js';
 import { writeToTreasurer } from './treasurerMail.js';
 
 export interface JobResult {
@@ -149,6 +150,17 @@ const APPROVAL: BackgroundJob = {
   },
 };
 
+const TASKS: BackgroundJob = {
+  name: 'tasks',
+  kind: 'tasks',
+  everyMs: RETRY_MS,
+  retryMs: RETRY_MS,
+  async run(office) {
+    await checkMayAct(office);
+    return { text: explain('errors.jobs.tasks', { count: await continueTasks(office) }) };
+  },
+};
+
 const TREASURER: BackgroundJob = {
   name: 'treasurer',
   kind: 'treasurer',
@@ -172,6 +184,7 @@ export function listJobs({
     ...(findSettings(register) && findPriceSource(config) ? [PRICES] : []),
     ...(isApprovalDue(register) ? [APPROVAL] : []),
     ...(waiting > 0 ? [{ ...MAIL, notBeforeMs: pause?.untilMs }] : []),
+    ...(hasConfirmedTasks(register) ? [TASKS] : []),
     UPKEEP,
     ...(readTreasurerAddress(register) === '' ? [] : [TREASURER]),
   ];

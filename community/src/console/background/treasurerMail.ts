@@ -37,7 +37,7 @@ const FAILING_MS = HOUR_MS;
 const MATTERS = [
   ...(['backupFailing', 'oldBackup', 'backupDamage', 'returned', 'endedMandates'] as const),
   ...(['bankFiles', 'notices', 'mails', 'toIssue', 'inbox', 'silent', 'silentPoints'] as const),
-  ...(['edaRequests', 'edaPoints', 'edaRevoked'] as const),
+  ...(['edaRequests', 'edaPoints', 'edaRevoked', 'tasks'] as const),
 ];
 
 /** Undefined while the open period is not over, or its data may still arrive. */

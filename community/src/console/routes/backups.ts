@@ -1,5 +1,5 @@
 // Backups, and whether members can reach their pages. A backup holds the centre's key, so no token
-// may move, decrypt or download it.
+// may move or download it.
 import { z } from 'zod';
 import { loadOptions } from '../../../../node/src/config.js';
 import { backUpCommunity, listBackups, writeDownload } from '../../backups/backUp.js';
@@ -10,11 +10,12 @@ import { findOffsiteBackup } from '../../backups/offsite.js';
 import { isInFuture } from '../../backups/rotation.js';
 import { formatLocalUrl } from '../../office/open.js';
 import { checkReach } from '../../office/reach.js';
-import { readEncryption, startEncrypting, stopEncrypting } from '../../recovery/encryption.js';
+import { readEncryption, requireEncryption, startEncrypting } from '../../recovery/encryption.js';
 import { listHeldCopies } from '../../recovery/status.js';
 import { defineAction, defineQuery, FileDownload } from '../route.js';
 
 const none = z.strictObject({});
+const code = z.string().max(100);
 
 export const backupsRoutes = {
   backups_list: defineQuery({
@@ -54,7 +55,7 @@ export const backupsRoutes = {
     describe: () => '',
     run(office, { isNewDisk }) {
       // Only an empty disk: to take the folder from another machine, the operator chooses it again.
-      if (isNewDisk && listBackups(office).continuous?.problem?.kind === 'missing')
+      if (isNewDisk && listBackups(office).continuous.problem?.kind === 'missing')
         acceptFolder(office.config);
       return backUpCommunity(office, { isChecked: true });
     },
@@ -66,28 +67,28 @@ export const backupsRoutes = {
     run: ({ register }) => listDisks(register.dir),
   }),
   backups_setFolder: defineAction({
-    summary: 'Changes the folder of backups, and makes a backup there.',
+    summary: 'Changes the folder of backups, and makes an encrypted backup there.',
     scope: 'page',
-    params: z.strictObject({ folder: z.string().trim().max(1000) }),
+    params: z.strictObject({ folder: z.string().trim().max(1000), code: code.optional() }),
     isLong: true,
     needsPassword: true,
     describe: () => '',
-    run(office, { folder }) {
+    async run(office, { folder, code }) {
       checkBackupFolder(folder);
+      await requireEncryption(office, code);
       setBackupFolder(office.config, folder);
       return backUpCommunity(office);
     },
   }),
   backups_setEncryption: defineAction({
-    summary: 'Encrypts the backups under the recovery code, or without a code ends that.',
+    summary: 'Encrypts the backups under the recovery code.',
     scope: 'page',
-    params: z.strictObject({ code: z.string().max(100).optional() }),
+    params: z.strictObject({ code }),
     isLong: true,
     needsPassword: true,
-    describe: ({ code }) => (code === undefined ? 'off' : 'on'),
+    describe: () => 'on',
     async run(office, { code }) {
-      if (code === undefined) stopEncrypting(office);
-      else await startEncrypting(office, code);
+      await startEncrypting(office, code);
       return backUpCommunity(office);
     },
   }),

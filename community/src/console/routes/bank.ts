@@ -9,7 +9,6 @@ import { listMemberStates, PAYMENT_STATES } from '../../bank/memberStates.js';
 import { createJournal, writeJournalCsv, writeJournalXlsx } from '../../bank/journal.js';
 import { parseDay } from '../../../../bills/src/sharing/calendar.js';
 import { listCaveats } from '../../billing/caveats.js';
-import { readSetting } from '../../register/settingTable.js';
 import { formatCaveats } from '../../reports/caveats.js';
 import { listOpenItems } from '../../bank/openItems.js';
 import { acceptPayoutRequests, countPayoutRequests, issueDueTopups } from '../../bank/prepaid.js';
@@ -124,7 +123,7 @@ export const bankRoutes = {
       hasCaveats: z
         .boolean()
         .optional()
-        .describe('Ends with rows that say what the books lack; default: `asksWhenUnsure`.'),
+        .describe('Ends with rows that say what the books lack; default: true.'),
       language: z.enum(LANGUAGES),
     }),
     describe: ({ from, to }) => `${from} to ${to}`,
@@ -135,7 +134,7 @@ export const bankRoutes = {
       const { currency } = (await client.call('chain_parameters', {})).money;
       const span = { firstDay: parseDay(options.from), lastDay: parseDay(options.to) };
       const caveats =
-        (hasCaveats ?? readSetting(register, 'asksWhenUnsure'))
+        hasCaveats !== false
           ? formatCaveats(await listCaveats(office, span), options.language)
           : [];
       const create = layout === 'accounts' ? createAccountJournal : createJournal;

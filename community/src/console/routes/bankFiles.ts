@@ -9,7 +9,6 @@ import { ignoreRefusal } from '../../../../core/src/errors.js';
 import { checkDate } from '../../register/trustedDate.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 import { acceptsObstacles, runFilter } from './fields.js';
-import { changeSettings, readSetting } from '../../register/settingTable.js';
 import { groupOrders } from '../../bank/orderParts.js';
 
 const id = z.int().min(0).describe('The `id` of a bank file.');
@@ -24,8 +23,8 @@ const ofFile = ofRun.extend({
     .describe('Also debits invoices that asked for a transfer, if there is a mandate now.'),
   waitsForNotice: z
     .boolean()
-    .optional()
-    .describe('Leaves out the debits of unsent invoices, which otherwise count as sent today.'),
+    .default(true)
+    .describe('With false, it also debits unsent invoices, which then count as sent today.'),
 });
 
 export const bankFileRoutes = {
@@ -36,24 +35,10 @@ export const bankFileRoutes = {
     params: ofFile,
     run({ register }, { kind, ...options }) {
       const { items, ...plan } = planFile(register, kind, options);
-      const orders = groupOrders(register, items);
+      const orders = groupOrders(items);
       const retries = orders.filter((own) => own.some(({ state }) => state === 'returned')).length;
       return { ...plan, ...tally(items), count: orders.length, retries };
     },
-  }),
-  bank_netting: defineQuery({
-    summary: "Says whether a member's invoices and credit notes are set off.",
-    scope: 'bank',
-    params: z.strictObject({}),
-    run: ({ register }) => ({ isOn: readSetting(register, 'netsDocuments') }),
-  }),
-  bank_setNetting: defineAction({
-    summary: 'Turns the set-off of invoices against credit notes on or off.',
-    scope: 'bank',
-    params: z.strictObject({ isOn: z.boolean() }),
-    describe: ({ isOn }) => (isOn ? 'on' : 'off'),
-    needsPassword: true,
-    run: ({ register }, { isOn }) => changeSettings(register, { netsDocuments: isOn }),
   }),
   bank_files: defineQuery({
     summary: 'Lists the debit and payout files, newest first.',

@@ -111,7 +111,6 @@ export const billingRoutes = {
       const hasAsked = !context.isScript || wish.previewHash !== undefined;
       return closeBilling(context, {
         ...wish,
-        alwaysAsks: true,
         allowNoAddress: hasAsked,
         allowUnusualPrices: hasAsked,
       });

@@ -104,7 +104,7 @@ export const dataRoutes = {
         dropEmpty({
           ...choices,
           only,
-          alwaysAsks: context.isScript,
+
           timezone: timezone && zoneOption(timezone),
         }),
       ),
@@ -122,7 +122,6 @@ export const dataRoutes = {
     run: (context, { uploads }) =>
       importUploads(context, uploads.map(context.findUpload), {
         isPreview: true,
-        alwaysAsks: context.isScript,
       }),
   }),
   data_recognise: defineQuery({

@@ -47,6 +47,7 @@ import { describeLastList, withdrawList } from '../../office/memberLists.js';
 import { findSupplier, saveSupplier } from '../../sharing/invoices.js';
 import { pricePerKwh } from '../../../../formats/src/prices/numberFields.js';
 import { findLink, formatLink, issueLink, revokeLink } from '../../access/links.js';
+import { deleteSetAside, listSetAside } from '../../office/setAside.js';
 import { Download, defineAction, defineQuery } from '../route.js';
 import {
   CHAIN_MONEY,
@@ -327,7 +328,8 @@ const registerRoutes = {
       const { points, days, sourceFiles, profiles } = previewErasure(register, member);
       const backups = listBackups(register).length;
       const [copies, obstacles] = [countHolders(config), listObstacles(register, member)];
-      return { points, days, sourceFiles, profiles, backups, copies, obstacles, forgetsAccount };
+      const remains = { backups, copies, setAside: listSetAside(register) };
+      return { points, days, sourceFiles, profiles, ...remains, obstacles, forgetsAccount };
     },
   }),
   members_erase: defineAction({
@@ -338,6 +340,10 @@ const registerRoutes = {
         .boolean()
         .default(false)
         .describe('Goes ahead despite obstacles that have `canForce`.'),
+      deletesSetAside: z
+        .boolean()
+        .optional()
+        .describe('Also deletes the folders in `setAside` of the preview, with their backups.'),
     }),
     isLong: true,
     changesValues: true,
@@ -347,6 +353,7 @@ const registerRoutes = {
       const member = requireMember(office.register, params.id);
       try {
         eraseMember(office.register, member, params.force);
+        if (params.deletesSetAside) deleteSetAside(office.register);
       } finally {
         // An erasure can fail after the member is gone, and cannot be repeated then.
         await withdrawInvitations(office, member.name);

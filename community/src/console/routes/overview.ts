@@ -5,6 +5,7 @@ import { chooseKind } from '../../kinds/choose.js';
 import { findLocalDay, formatDay } from '../../../../bills/src/sharing/calendar.js';
 import { findSuccessor } from '../../neighbours/centreRole.js';
 import { findOwnKey } from '../../neighbours/invitations.js';
+import { needsEncryption } from '../../recovery/encryption.js';
 import { readCommunity } from '../../register/community.js';
 import { findEdaSettings } from '../../register/edaTables.js';
 import { countMembers } from '../../register/members.js';
@@ -43,6 +44,8 @@ export const overviewRoutes = {
         offersEda:
           findEdaSettings(register) !== undefined ||
           (findSettings(register) !== undefined && readCommunity(register).country === 'AT'),
+        /** Its backups leave its folder unencrypted, so the page asks for the recovery code. */
+        needsEncryption: needsEncryption(config),
         hasTies: (await client.call('tie_list', {})).ties.length > 0,
       };
     },

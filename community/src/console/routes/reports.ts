@@ -15,8 +15,7 @@ import type { Register } from '../../register/database.js';
 import { exportMemberList } from '../../office/exportList.js';
 import { findMember, type Member } from '../../register/members.js';
 import type { Office } from '../../register/office.js';
-import { readSetting } from '../../register/settingTable.js';
-import { type Caveat, formatCaveats, isDiscrepancy } from '../../reports/caveats.js';
+import { formatCaveats, isDiscrepancy } from '../../reports/caveats.js';
 import { findBilledDays } from '../../reports/energy.js';
 import { type Days, findMonth } from '../../reports/energyStore.js';
 import type { Printing } from '../../reports/pdfParts.js';
@@ -68,9 +67,6 @@ function findRecentDays(register: Register): Days | undefined {
   return { firstDay: Math.max(firstDay, billed.firstDay), lastDay: billed.lastDay };
 }
 
-const needsConsent = (register: Register, caveats: readonly Caveat[]): boolean =>
-  readSetting(register, 'asksWhenUnsure') && caveats.some(isDiscrepancy);
-
 /** Throws NOT_READY. */
 async function openPrinting(
   office: Office,
@@ -78,7 +74,7 @@ async function openPrinting(
 ): Promise<Omit<Printing, 'language'>> {
   const { register, client } = office;
   const caveats = await listCaveats(office, parseDays(request));
-  if (needsConsent(register, caveats) && !request.acceptsObstacles)
+  if (caveats.some(isDiscrepancy) && !request.acceptsObstacles)
     throw new ExplainedError('NOT_READY', explain('errors.reports.incomplete'));
   const { money, name } = await client.call('chain_parameters', {});
   const own = readCommunity(register);
@@ -158,7 +154,7 @@ export const reportsRoutes = {
       const caveats = await listCaveats(office, parseDays(wish));
       return {
         caveats: formatCaveats(caveats, wish.language),
-        needsConsent: needsConsent(office.register, caveats),
+        needsConsent: caveats.some(isDiscrepancy),
       };
     },
   }),

@@ -1,36 +1,19 @@
 // When the community bills, how it numbers its documents, and how complete the open period is.
 import { z } from 'zod';
 import { formatDay, parseDay } from '../../../../bills/src/sharing/calendar.js';
-import { ExplainedError, formatEnglish } from '../../../../messages/src/explainedError.js';
+import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
 import { openNumbering, setNumberPattern } from '../../invoices/numbering.js';
 import { listDocumentRuns } from '../../invoices/runTable.js';
 import { findMonthEnd, findPeriodEnd } from '../../invoices/span.js';
 import { findToday } from '../../register/community.js';
 import type { Register } from '../../register/database.js';
-import {
-  changeSettings,
-  isPasswordNeeded,
-  mapSwitches,
-  PERIOD_MONTHS,
-  readSetting,
-  SWITCH_NAMES,
-  type SwitchName,
-} from '../../register/settingTable.js';
+import { changeSettings, PERIOD_MONTHS, readSetting } from '../../register/settingTable.js';
 import { type DaySummary, summariseData } from '../../sharing/completeness.js';
 import { findFirstOpenDay } from '../../sharing/tables.js';
-import { explainSetting } from '../missingSettings.js';
 import { defineAction, defineQuery } from '../route.js';
 
 const MAX_COUNT = 999_999_999;
-/** Release 0.9.0 offered these switches to scripts as one, `hasSafeguards`. */
-const SAFEGUARDS: readonly SwitchName[] = [
-  'asksBeforeClose',
-  'asksBeforeTopup',
-  'awaitsConfirmation',
-  'awaitsRecoveryCopy',
-  'delaysErasure',
-];
 
 const changes = z.strictObject({
   months: z.literal(PERIOD_MONTHS).optional().describe('The length of a billing period.'),
@@ -45,40 +28,24 @@ const changes = z.strictObject({
     .max(MAX_COUNT)
     .optional()
     .describe("The counter in the next document's number."),
-  ...mapSwitches((name) =>
-    z
-      .boolean()
-      .optional()
-      .describe(formatEnglish(explainSetting(name).effect)),
-  ),
-  hasSafeguards: z
+  netsDocuments: z
     .boolean()
     .optional()
-    .describe(`Sets ${SAFEGUARDS.join(', ')} together.`),
+    .describe('A member who both buys and sells pays or receives only the difference.'),
 });
 type Changes = z.output<typeof changes>;
 
 function describeSchedule(register: Register) {
   const firstDay = readSetting(register, 'firstDay');
-  const states = mapSwitches((name) => readSetting(register, name));
   const run = (listDocumentRuns(register).at(-1)?.run ?? 0) + 1;
   return {
     months: readSetting(register, 'months'),
     numberPattern: readSetting(register, 'numberPattern'),
-    ...states,
-    hasSafeguards: SAFEGUARDS.every((name) => states[name]),
-    switches: SWITCH_NAMES.map(explainSetting),
+    netsDocuments: readSetting(register, 'netsDocuments'),
     firstDay: firstDay === undefined ? '' : formatDay(firstDay),
     hasRuns: run > 1,
     nextNumber: openNumbering(register, { run, day: findToday(register) })(),
   };
-}
-
-function selectSwitches(given: Changes): Partial<Record<SwitchName, boolean>> {
-  const states = mapSwitches(
-    (name) => given[name] ?? (SAFEGUARDS.includes(name) ? given.hasSafeguards : undefined),
-  );
-  return Object.fromEntries(Object.entries(states).filter(([, isOn]) => isOn !== undefined));
 }
 
 /** For the audit log. */
@@ -87,9 +54,13 @@ const formatChange = ([name, value]: readonly [string, unknown]): string =>
 
 /** Throws USAGE, CONFLICT. */
 function saveSchedule(register: Register, given: Changes): void {
-  const { months, firstDay, numberPattern = readSetting(register, 'numberPattern') } = given;
+  const { months, firstDay, netsDocuments } = given;
+  const { numberPattern = readSetting(register, 'numberPattern') } = given;
   register.transact(() => {
-    changeSettings(register, { ...selectSwitches(given), ...(months && { months }) });
+    changeSettings(register, {
+      ...(months && { months }),
+      ...(netsDocuments !== undefined && { netsDocuments }),
+    });
     setNumberPattern(register, numberPattern, given.nextCount);
     if (firstDay === undefined) return;
     if (listDocumentRuns(register).length > 0)
@@ -118,10 +89,10 @@ export const scheduleRoutes = {
     run: ({ register }) => describeSchedule(register),
   }),
   billing_setSchedule: defineAction({
-    summary: 'Changes the billing period, the numbering, or switches.',
+    summary: 'Changes the billing period, the numbering, or the netting.',
     scope: 'billing',
     params: changes,
-    needsPassword: (given) => isPasswordNeeded({ ...given, ...selectSwitches(given) }),
+    needsPassword: ({ netsDocuments }) => netsDocuments !== undefined,
     describe: (given) => Object.entries(given).map(formatChange).join(', '),
     run: ({ register }, given) => saveSchedule(register, given),
   }),

@@ -23,7 +23,6 @@ import {
   withdrawInvitations,
 } from '../../access/operators.js';
 import { setPublicUrl } from '../../office/reach.js';
-import { listMissingSettings } from '../missingSettings.js';
 import { defineAction, defineQuery, type OperatorContext } from '../route.js';
 import { uploadId } from './fields.js';
 
@@ -116,12 +115,6 @@ export const settingsRoutes = {
       const invitations = countInvitations(register);
       return { details: readCommunity(register), logoUrl, operators, auditors, invitations };
     },
-  }),
-  settings_missing: defineQuery({
-    summary: 'Lists the settings that a new community has and this one lacks, with their steps.',
-    scope: 'settings',
-    params: z.strictObject({}),
-    run: listMissingSettings,
   }),
   // The footer and the logo could show another IBAN as well as the field for it.
   settings_save: defineAction({

@@ -105,7 +105,7 @@ function CreateForm({ plan, params, action }: CreateProps): JSX.Element {
 
 function NewFile({ kind, run }: RunProps & { readonly kind: Kind }): JSX.Element | null {
   const [includesTransfers, setIncludesTransfers] = useState(false);
-  const params = { kind, run, includesTransfers, waitsForNotice: true };
+  const params = { kind, run, includesTransfers };
   const query = useQuery('bank_plan', params);
   const action = useAction();
   const plan = query.data;

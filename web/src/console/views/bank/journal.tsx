@@ -72,7 +72,7 @@ export function JournalForm(props: { span?: Pick<Request, 'from' | 'to' | 'by'> 
   const days = proposeDays(session.value?.today ?? '');
   const save = (values: Readonly<Record<string, string>>): void => {
     const params = { ...values, ...props.span, language: language.value } as Request;
-    void action.run((show) => download('bank_journal', { ...params, hasCaveats: true }, show));
+    void action.run((show) => download('bank_journal', params, show));
   };
   return (
     <Form onSubmit={save} isReading>

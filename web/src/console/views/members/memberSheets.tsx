@@ -129,8 +129,9 @@ export function EraseSheet({ page, onClose }: SheetProps): JSX.Element {
   const words = sheetWords();
   const query = useQuery('members_previewErasure', { id: page.id });
   const { data } = query;
-  const erase = async ({ force }: Values): Promise<void> => {
-    await call('members_erase', { id: page.id, force: force !== undefined });
+  const erase = async ({ force, setAside }: Values): Promise<void> => {
+    const deletesSetAside = setAside !== undefined;
+    await call('members_erase', { id: page.id, force: force !== undefined, deletesSetAside });
     location.hash = hrefOf('members');
   };
   const warnings = listPrepaidWarnings(page);
@@ -152,6 +153,12 @@ export function EraseSheet({ page, onClose }: SheetProps): JSX.Element {
         {data !== undefined && data.backups > 0 && words.backups({ count: data.backups })}{' '}
         {data !== undefined && data.copies > 0 && words.copies({ count: data.copies })}
       </p>
+      {data !== undefined && data.setAside.length > 0 && (
+        <label class="switch field">
+          <input type="checkbox" name="setAside" />
+          {words.setAside({ folders: data.setAside.join(', ') })}
+        </label>
+      )}
       {data?.obstacles.map(({ reason }) => (
         <p key={JSON.stringify(reason)} class="note alarm">
           <Explained text={reason} />

@@ -48,6 +48,7 @@ const VIEW_BY_KIND: Readonly<Record<AttentionKind, string>> = {
   sameDisk: 'backups',
   retention: 'backups',
   noDetails: 'settings',
+  tasks: 'settings',
   returned: 'bank',
   unmatched: 'bank',
   missingStatements: 'bank',

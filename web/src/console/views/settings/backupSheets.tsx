@@ -1,15 +1,42 @@
-// The dialogs that change where backups go, and whether they are encrypted.
+// The dialogs that change where backups go, and that encrypt them.
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { call } from '../../kit/api.js';
 import { FormSheet, Input, Select } from '../../kit/formSheet.js';
-import { useQuery } from '../../kit/hooks.js';
+import { useAction, useQuery } from '../../kit/hooks.js';
+import { Notice } from '../../kit/notice.js';
 import { words } from './words.js';
 
 interface Props {
   readonly onClose: () => void;
 }
 
+/** A code that nobody has noted would lose the backups, so the operator types it. */
+function CodeField(): JSX.Element {
+  const action = useAction();
+  const [code, setCode] = useState<string>();
+  const create = async () => setCode((await call('recovery_newCode', {})).code);
+  return (
+    <>
+      {code === undefined ? (
+        <div class="actions">
+          <button type="button" class="soft" onClick={() => action.run(create)}>
+            {words().noCode}
+          </button>
+        </div>
+      ) : (
+        <p class="note">
+          {words().newCode} <code class="secret">{code}</code>
+        </p>
+      )}
+      <Notice of={action} />
+      <Input label={words().typeCode} hint={words().typeCodeHint} name="code" isRequired />
+    </>
+  );
+}
+
 function FolderSheet({ onClose }: Props): JSX.Element {
+  const { encryption } = useQuery('backups_list', {}).data ?? {};
   const { data: disks } = useQuery('backups_disks', {});
   const options = (disks ?? []).map(({ folder, freeBytes }) => [
     folder,
@@ -20,8 +47,8 @@ function FolderSheet({ onClose }: Props): JSX.Element {
       title={words().backups}
       verb={words().changeFolder}
       onClose={onClose}
-      onSubmit={({ disk = '', folder }, onProgress) =>
-        call('backups_setFolder', { folder: folder || disk }, onProgress)
+      onSubmit={({ disk = '', folder, code }, onProgress) =>
+        call('backups_setFolder', { folder: folder || disk, code }, onProgress)
       }
     >
       {disks?.length === 0 && <p class="note">{words().noDisks}</p>}
@@ -34,29 +61,20 @@ function FolderSheet({ onClose }: Props): JSX.Element {
         name="folder"
         isRequired={options.length === 0}
       />
+      {(encryption === 'off' || encryption === 'noCode') && <CodeField />}
     </FormSheet>
   );
 }
 
-const EncryptSheet = ({ onClose }: Props): JSX.Element => (
+export const EncryptSheet = ({ onClose }: Props): JSX.Element => (
   <FormSheet
     title={words().backups}
     verb={words().encrypt}
     onClose={onClose}
     onSubmit={({ code = '' }, onProgress) => call('backups_setEncryption', { code }, onProgress)}
   >
-    <Input label={words().typeCode} hint={words().typeCodeHint} name="code" isRequired />
-  </FormSheet>
-);
-
-const StopEncryptingSheet = ({ onClose }: Props): JSX.Element => (
-  <FormSheet
-    title={words().backups}
-    verb={words().stopEncrypting}
-    onClose={onClose}
-    onSubmit={(_, onProgress) => call('backups_setEncryption', {}, onProgress)}
-  >
-    <p>{words().stopEncryptingHint}</p>
+    <p>{words().encryptWhy}</p>
+    <CodeField />
   </FormSheet>
 );
 
@@ -64,5 +82,4 @@ const StopEncryptingSheet = ({ onClose }: Props): JSX.Element => (
 export const SHEETS = {
   changeFolder: FolderSheet,
   encrypt: EncryptSheet,
-  stopEncrypting: StopEncryptingSheet,
 };

@@ -21,16 +21,16 @@ function describeLast([last]: List['backups']): string {
 function State({ backups, continuous, folder, isOnSameDisk }: List): JSX.Element {
   return (
     <>
-      {continuous?.problem && (
+      {continuous.problem && (
         <p class="note" role="alert">
           <Explained text={continuous.problem.why} />
         </p>
       )}
       <p>{describeLast(backups)}</p>
       <p class="small quiet">
-        {continuous ? words().continuousHint : words().backupHint} <code>{folder}</code>
+        {words().continuousHint} <code>{folder}</code>
       </p>
-      {continuous && continuous.checkedMs > 0 && (
+      {continuous.checkedMs > 0 && (
         <p class="small quiet">
           {words().backupSize({
             count: backups.length,
@@ -39,7 +39,7 @@ function State({ backups, continuous, folder, isOnSameDisk }: List): JSX.Element
           })}
         </p>
       )}
-      {continuous?.damage && <p class="note small">{words().backupDamage(continuous.damage)}</p>}
+      {continuous.damage && <p class="note small">{words().backupDamage(continuous.damage)}</p>}
       {isOnSameDisk && <p class="note small">{words().sameDisk}</p>}
     </>
   );
@@ -58,7 +58,7 @@ export function Backups(): JSX.Element {
       {words()[name]}
     </button>
   );
-  const [state, problem] = [data?.encryption, data?.continuous?.problem?.kind];
+  const [state, problem] = [data?.encryption, data?.continuous.problem?.kind];
   return (
     <Section title={words().backups}>
       {data && <State {...data} />}
@@ -75,15 +75,11 @@ export function Backups(): JSX.Element {
       </div>
       {state && <p class="note small">{words().encryption({ state })}</p>}
       <div class="actions">
-        {(state === 'off' || state === 'newCode' || problem === 'locked') &&
-          renderOpener('encrypt')}
+        {(state !== 'on' || problem === 'locked') && renderOpener('encrypt')}
         {(state === 'on' || state === 'newCode') && (
-          <>
-            <button type="button" class="soft" disabled={action.isBusy} onClick={save}>
-              {words().downloadBackup}
-            </button>
-            {renderOpener('stopEncrypting')}
-          </>
+          <button type="button" class="soft" disabled={action.isBusy} onClick={save}>
+            {words().downloadBackup}
+          </button>
         )}
       </div>
       <Notice of={action} />

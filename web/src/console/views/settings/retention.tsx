@@ -23,7 +23,7 @@ interface ProposalProps {
   readonly onClose: () => void;
 }
 
-function Proposal({ current, onClose }: ProposalProps): JSX.Element {
+export function RetentionSheet({ current, onClose }: ProposalProps): JSX.Element {
   const [shown, setShown] = useState<{ given: Periods; effect: ResultOf<'retention_preview'> }>();
   const submit = async (values: Values): Promise<unknown> => {
     if (shown !== undefined) return call('retention_propose', shown.given);
@@ -83,7 +83,7 @@ export function Retention(): JSX.Element {
         </button>
       </div>
       {isEditing && (
-        <Proposal
+        <RetentionSheet
           current={nodeDays === 0 ? SETUP_RETENTION : data}
           onClose={() => setEditing(false)}
         />

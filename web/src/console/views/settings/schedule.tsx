@@ -1,9 +1,8 @@
-// The billing period, the first day to bill, the pattern of invoice numbers, and the switches.
+// The billing period, the first day to bill, the pattern of invoice numbers, and the netting.
 import type { JSX } from 'preact';
 import { Section } from '../../../kit/section.js';
 import { call } from '../../kit/api.js';
 import { Field } from '../../kit/controls.js';
-import { Explained } from '../../kit/explained.js';
 import { Input, Select, type Values } from '../../kit/formSheet.js';
 import { useQuery } from '../../kit/hooks.js';
 import { SaveForm } from './saveForm.js';
@@ -18,13 +17,13 @@ export function Schedule(): JSX.Element | null {
   const text = words().schedule;
   const save = (values: Values): Promise<void> => {
     const { period, firstDay, numberPattern, nextCount } = values;
-    const changed = data.switches.filter(({ name }) => (values[name] !== undefined) !== data[name]);
+    const netsDocuments = values.netsDocuments !== undefined;
     const months = PERIODS[period as Period];
     return call('billing_setSchedule', {
       ...(months !== data.months && { months }),
       ...(firstDay !== undefined && firstDay !== data.firstDay && { firstDay }),
       ...(numberPattern !== data.numberPattern && { numberPattern }),
-      ...Object.fromEntries(changed.map(({ name }) => [name, !data[name]])),
+      ...(netsDocuments !== data.netsDocuments && { netsDocuments }),
       ...(nextCount && { nextCount: Number(nextCount) }),
     });
   };
@@ -52,20 +51,13 @@ export function Schedule(): JSX.Element | null {
         <Field label={text.nextCount} hint={text.nextCountHint}>
           <input key={data.nextNumber} name="nextCount" type="number" min={1} />
         </Field>
-        {data.switches.map(({ name, title, effect }) => (
-          // The key renews a checkbox whose setting was changed elsewhere on the page.
-          <label key={`${name} ${data[name]}`} class="switch field setting-switch">
-            <input type="checkbox" name={name} defaultChecked={data[name]} />
-            <span>
-              <b>
-                <Explained text={title} />
-              </b>
-              <small class="quiet below">
-                <Explained text={effect} />
-              </small>
-            </span>
-          </label>
-        ))}
+        <label class="switch field setting-switch">
+          <input type="checkbox" name="netsDocuments" defaultChecked={data.netsDocuments} />
+          <span>
+            <b>{text.nets}</b>
+            <small class="quiet below">{text.netsHint}</small>
+          </span>
+        </label>
       </SaveForm>
     </Section>
   );

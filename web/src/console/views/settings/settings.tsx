@@ -17,12 +17,11 @@ import { session } from '../../kit/session.js';
 import { Backups } from './backups.js';
 import { Details, Logo, Terms } from './details.js';
 import { MailServer } from './mail.js';
-import { MissingSettings } from './missing.js';
 import { Reach } from './reach.js';
-import { Rounding } from './rounding.js';
 import { Operators } from './operators.js';
 import { confirmLeaving, SaveBar } from './saveForm.js';
 import { Schedule } from './schedule.js';
+import { Tasks } from './tasks.js';
 import { Tokens } from './tokens.js';
 import { words } from './words.js';
 import { Retention } from './retention.js';
@@ -125,7 +124,7 @@ export function SettingsView(): JSX.Element {
         <Notice of={query} />
       ) : (
         <>
-          <MissingSettings />
+          <Tasks />
           <Details details={data.details} />
           <Schedule />
           {session.value?.isSharing === false && <Terms />}
@@ -183,6 +182,5 @@ export const ExpertsView = (): JSX.Element => (
       ))}
     </ul>
     <Tokens />
-    {session.value?.isSharing && <Rounding />}
   </div>
 );

@@ -22,7 +22,7 @@ export interface Pace {
   readonly blockMs: number;
 }
 
-export async function paceOf(client: Pick<RpcClient, 'call'>): Promise<Pace> {
+async function paceOf(client: Pick<RpcClient, 'call'>): Promise<Pace> {
   const { height: at, time } = await client.call('node_status', {});
   const { clock, consensus } = await client.call('chain_parameters', {});
   const height = BigInt(at.final);
@@ -64,4 +64,15 @@ export function blocksIn({ height, blockMs }: Pace, notice: Notice): bigint {
     'USAGE',
     `--height: expected at least ${height + least}, ${least} blocks from now`,
   );
+}
+
+/** The first block under the new rules, and how far ahead it is. Throws USAGE, NOT_READY. */
+export async function planHeight(
+  client: Pick<RpcClient, 'call'>,
+  notice: Omit<Notice, 'isSoleValidator'>,
+) {
+  const pace = await paceOf(client);
+  const { validators } = await client.call('chain_validators', {});
+  const ahead = blocksIn(pace, { ...notice, isSoleValidator: validators.length === 1 });
+  return { ahead, height: pace.height + ahead, hours: (Number(ahead) * pace.blockMs) / HOUR_MS };
 }

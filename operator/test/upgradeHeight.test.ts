@@ -1,7 +1,7 @@
 // How far ahead an upgrade lies on a chain that makes an idle block every two minutes.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { blocksIn } from '../src/upgrade/height.js';
+import { blocksIn } from '../src/governance/upgradeHeight.js';
 
 test("a sole validator's upgrade waits an hour, and that of several a thousand blocks", () => {
   const usual = { wanted: undefined, demo: false, isSoleValidator: true };
