@@ -34,7 +34,7 @@ function createStartFinder(all: readonly StoredStatement[]) {
 export function createOverlapTest(
   register: Register,
   first: Entry,
-): (a: Entry, b: Entry) => Verdict {
+): (a: Entry, b: Entry) => Verdict | undefined {
   const all = listStatements(register, first.bankAccount);
   const byId = new Map<number | undefined, StoredStatement>(all.map((one) => [one.id, one]));
   const own = byId.get(first.statement) as StoredStatement;
@@ -48,8 +48,11 @@ export function createOverlapTest(
   );
   return (a, b) => {
     const other = byId.get(b.statement);
-    if (other === undefined || a.recordDay !== b.recordDay) return 'different';
+    if (other === undefined) return 'different';
     if (other !== own && (taken.has(b.id) || linked.includes(other.id))) return 'different';
+    // Two tables may date one payment differently, and then their balances say nothing.
+    if (a.recordDay !== b.recordDay)
+      return other !== own && own.isTable && other.isTable ? undefined : 'different';
     if (agree(a.recordId, b.recordId) && a.entryId.length >= MIN_LASTING_ID_CHARS) return 'same';
     const startCents = findStart(a, own);
     const beginsAlike = startCents === findStart(b, other);
