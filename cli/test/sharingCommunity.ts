@@ -139,7 +139,12 @@ export class SharingCommunity {
 
   /** This node has no files to back up, so the run's documents are released without a backup. */
   async close(to: string, more: CloseOptions = {}): Promise<RunReport> {
-    const report = await closeRun(this.register, this.actor, { to, ...more });
+    const report = await closeRun(this.register, this.actor, {
+      to,
+      allowNoAddress: true,
+      allowExposure: true,
+      ...more,
+    });
     releaseHeld(this.register);
     return report;
   }

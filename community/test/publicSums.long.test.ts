@@ -52,7 +52,8 @@ async function recoverValues(community: SharingCommunity, day: string, percent: 
   return (100 * hits.length) / measured.length;
 }
 
-const SHARING_DEFAULTS = { key: 'as-delivered', fallbackKey: 'dynamic' };
+/** With one roof, later rules would withhold every sum. */
+const SHARING_DEFAULTS = { key: 'as-delivered', fallbackKey: 'dynamic', format: 9 };
 
 async function startFactors(t: TestContext, percents: readonly number[]) {
   const own = percents.map((percent, i) => {
@@ -162,21 +163,21 @@ for (const key of ['as-delivered', 'dynamic'])
     assert.doesNotMatch(JSON.stringify(bills.map(({ notices }) => notices)), /differ/i);
   });
 
-test("a close warns where the DSO's share of one member is finer than the others", async (t) => {
-  const members = FEW.map((id) => [{ id, factorPpm: id === 'aC' ? 333_000n : 1_000_000n }]);
-  const community = await start(t, { ...SHARING_DEFAULTS, members, intervalMs: 900_000 });
+test("a sum is withheld where the DSO's share of one member is finer than the others", async (t) => {
+  const roofs = ['aG', 'bG', 'cG'];
+  const homes = FEW.slice(0, 4);
+  const members = [...homes, ...roofs].map((id) => [{ id }]);
+  const community = await start(t, { key: 'as-delivered', members, intervalMs: 900_000 });
   const day = nameDay(1);
+  const findShare = (id: string, at: number): number => (id === 'aC' && at === 0 ? 33.633 : 101);
   community.import(
-    ...FEW.map((id) => createRows(day, id, () => (id === 'roofG' ? 5001 : 101))),
-    ...FEW.slice(0, 4).map((id) => ({
-      ...createRows(day, id, () => (id === 'aC' ? 33.633 : 101)),
+    ...homes.map((id) => createRows(day, id, () => 101)),
+    ...roofs.map((id) => createRows(day, id, () => 5001)),
+    ...homes.map((id) => ({
+      ...createRows(day, id, (at) => findShare(id, at)),
       quantity: 'shared',
     })),
   );
-  const { findings } = await community.close(day);
-  const found = findings.flatMap(({ kind, point }) =>
-    kind === 'exposed' ? [] : `${kind} ${point}`,
-  );
-  assert.deepEqual(found, ['finer aC']);
-  assert.equal((await fetchSums(community, day)).shared[0], '336633');
+  await community.close(day);
+  assert.equal((await fetchSums(community, day)).shared[0], '0');
 });

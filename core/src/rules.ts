@@ -183,7 +183,7 @@ const FEATURES = {
       'movesCreditWithBill',
     ],
   },
-  10: { rules: [] },
+  10: { kinds: ['sharingWithheld'] },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {

@@ -81,6 +81,18 @@ export const RUN_FIELDS = {
   tariffs: list(u32, MAX_RUN_DAYS),
 } as const;
 
+/** Generation that equals consumption has a coverage of so many steps. */
+export const COVERAGE_STEPS = 4;
+export const MAX_COVERAGE = 2 * COVERAGE_STEPS;
+
+export const WITHHELD_FIELDS = {
+  /** The salted hashes of each direction's references. */
+  consumption: hash,
+  generation: hash,
+  /** Of the withheld intervals, for each hour of the local clock; empty where it is not stated. */
+  coverage: list(u32, 24),
+} as const;
+
 export const indexName = str(32);
 
 export const INDEX_FIELDS = {
@@ -111,6 +123,7 @@ export const SHARING_BODIES = records({
     entries: list(invoiceEntry, SHARING_PART_ITEMS),
   },
   sharingSources: { market, run: u32, part: u32, hashes: list(hash, SHARING_PART_ITEMS) },
+  sharingWithheld: { market, run: u32, ...WITHHELD_FIELDS },
   sharingRun: { market, run: u32, ...RUN_FIELDS },
 });
 

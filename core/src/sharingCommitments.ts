@@ -9,7 +9,7 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { assert, present } from './assert.js';
 import { utf8ToBytes } from './bytes.js';
-import { encodeWire } from './codec/codec.js';
+import { encodeWire, type Wire } from './codec/codec.js';
 import { textWire } from './codec/text.js';
 import { ProtocolError } from './errors.js';
 import type { Hash } from './hash.js';
@@ -167,9 +167,41 @@ function commit(values: readonly NamedValue[], blinding: Uint8Array): Uint8Array
   return backend.commit(terms, blinding, deriveSeed('blinding'));
 }
 
+const deriveScalar = (key: Uint8Array, message: Wire): Uint8Array =>
+  Fn.toBytes(Fn.create(bytesToNumberLE(hmac(sha512, key, encodeWire(message)))));
+
+/** A point's day or a day's sums, with 0 in those intervals. */
+export function withholdIntervals<Values extends Pick<DayOpening, 'measured' | 'shared'>>(
+  values: Values,
+  intervals: readonly number[],
+): Values {
+  const withheld = new Set(intervals);
+  const clear = (all: readonly bigint[]): bigint[] =>
+    all.map((value, at) => (withheld.has(at) ? 0n : value));
+  return { ...values, measured: clear(values.measured), shared: clear(values.shared) };
+}
+
+/** The blinding of a day with withheld intervals depends on all values, and so binds them. */
+export function bindBlinding(
+  opening: DayOpening,
+  blinding: Uint8Array,
+  withheld: readonly number[],
+): Uint8Array {
+  if (withheld.length === 0) return blinding;
+  const values = checkRange(listValues(opening)).map(([, value]) => value);
+  return deriveScalar(blinding, ['sharing-withheld', values]);
+}
+
 /** Throws ProtocolError for a value beyond 64 bits or a blinding that is no scalar. */
-export const commitDay = (opening: DayOpening, blinding: Uint8Array): Uint8Array =>
-  commit(listValues(opening), blinding);
+export const commitDay = (
+  opening: DayOpening,
+  blinding: Uint8Array,
+  withheld: readonly number[] = [],
+): Uint8Array =>
+  commit(
+    listValues(withholdIntervals(opening, withheld)),
+    bindBlinding(opening, blinding, withheld),
+  );
 
 /** For an invoice, a correction, or the totals of a run. Throws as `commitDay` does. */
 export const commitInvoice = (opening: InvoiceOpening, blinding: Uint8Array): Uint8Array =>
@@ -238,7 +270,7 @@ export function expandBlinding(openingKey: Uint8Array, context: BlindingContext)
   const values = checkRange(listValues(context.values)).map(([, value]) => value);
   const direction = 'direction' in context.values ? context.values.direction : '';
   const message = ['sharing-blinding', chainId, kind, textWire(point), direction, day, run, values];
-  return Fn.toBytes(Fn.create(bytesToNumberLE(hmac(sha512, openingKey, encodeWire(message)))));
+  return deriveScalar(openingKey, message);
 }
 
 export const deriveBlinding = (secret: Uint8Array, context: BlindingContext): Uint8Array =>

@@ -27,7 +27,12 @@ import { confirm, dispute, rate, resolve } from './markets/reputation/receipt.js
 import { sign } from './markets/reputation/sign.js';
 import { sharingDay, sharingPoints } from './markets/sharing/days.js';
 import { correctIndex, sharingIndex, sharingTariff } from './markets/sharing/prices.js';
-import { sharingInvoices, sharingRun, sharingSources } from './markets/sharing/runs.js';
+import {
+  sharingInvoices,
+  sharingRun,
+  sharingSources,
+  sharingWithheld,
+} from './markets/sharing/runs.js';
 import { feeList, sealDocuments, signAudit } from './seals/rules.js';
 import { approve, proposing, withdrawProposal } from './changes/change.js';
 import { evidence } from './centres/evidence.js';
@@ -169,6 +174,7 @@ const RULES: Rules = {
   sharingDay,
   sharingInvoices,
   sharingSources,
+  sharingWithheld,
   sharingRun,
   tie: proposing('tie'),
   closeTie: proposing('closeTie'),

@@ -15,6 +15,7 @@ import {
   SHARING_POINTS,
   SHARING_RUNS,
   SHARING_TARIFFS,
+  SHARING_WITHHELD,
 } from '../../../state/src/markets/sharing/tables.js';
 import { type Caller, wayBeyond } from '../statement/build.js';
 import { toldBy } from '../statement/known.js';
@@ -28,6 +29,7 @@ import {
   type InvoiceData,
   sealInvoiceWithKey,
   sealPointDay,
+  type WithheldSide,
 } from './bill.js';
 import { createLocalDay, formatDay } from './calendar.js';
 import {
@@ -40,6 +42,7 @@ import {
   readTariffs,
   type RunKey,
 } from './leaves.js';
+import { findReferences } from './withheld.js';
 
 export interface RunProof extends RunKey {
   readonly aheadMs: string;
@@ -135,6 +138,10 @@ export async function collectRunProof(node: Caller, query: RunQuery): Promise<Ru
     revisedPrices.set(revised, await loadPrices(key, count));
   }
   if (supports(Number(parameters.version), 'signAudit')) await load([nameLeaf(AUDITS, '')]);
+  if (supports(Number(parameters.version), 'sharingWithheld'))
+    await load(
+      [run, ...revisedPrices.keys()].map((one) => nameLeaf(SHARING_WITHHELD, { market, run: one })),
+    );
   const parts = mapCommitments(leaves);
   return { market, run, aheadMs: community.aheadMs, hops, leaves, prices, revisedPrices, parts };
 }
@@ -184,6 +191,8 @@ export interface MemberBooks {
   readonly savingCents?: bigint | undefined;
   /** The member's intervals in which fewer than three members had a value on their side. */
   readonly exposedIntervals?: number | undefined;
+  /** Of the runs of `days` and `committed`. The bill takes those of the member's directions. */
+  readonly withheld?: readonly WithheldSide[] | undefined;
 }
 
 function formatValues(day: number, point: BillPoint): Bill['values'][number] {
@@ -220,10 +229,21 @@ export function assembleBill(proof: RunProof, books: MemberBooks): Bill {
       leaves.findLeaf(nameLeaf(SHARING_RUNS, { market, run })),
       ...(proof.revisedPrices.get(run) ?? []),
     );
+  const sides = new Set<WithheldSide>();
   const addProof = ({ run, day }: Omit<CommittedDay, 'points'>, point: BillPoint): void => {
     const { key } = leaves.read(SHARING_DAYS, { market, day }, formatDay(day));
-    const context = { invoice: { chainId: invoice.chainId, run: `${run}` }, openingKey, day, key };
-    const commitment = point.commitment ?? sealPointDay(point, context);
+    const { direction } = point;
+    const side = books.withheld?.find((one) => one.run === `${run}` && one.direction === direction);
+    if (side) sides.add(side);
+    const commitment =
+      point.commitment ??
+      sealPointDay(point, {
+        invoice: { chainId: invoice.chainId, run: `${run}` },
+        openingKey,
+        day,
+        key,
+        withheld: [...findReferences(books.withheld, { run, direction, day }).keys()],
+      });
     needed.push(leaves.findLeaf(nameLeaf(SHARING_DAYS, { market, day })));
     needed.push(parts.get(toHex(commitment)));
   };
@@ -239,6 +259,8 @@ export function assembleBill(proof: RunProof, books: MemberBooks): Bill {
       return formatCommitted(one, point);
     }),
   );
+  for (const { run } of sides)
+    needed.push(leaves.findLeaf(nameLeaf(SHARING_WITHHELD, { market, run: Number(run) })));
   needed.push(leaves.findLeaf(nameLeaf(AUDITS, '')));
   return {
     form: BILL_FORM,
@@ -247,6 +269,7 @@ export function assembleBill(proof: RunProof, books: MemberBooks): Bill {
     aheadMs: proof.aheadMs,
     values,
     ...(committed.length > 0 && { committed }),
+    ...(sides.size > 0 && { withheld: [...sides] }),
     ...(savingCents !== undefined && { savingCents: String(savingCents) }),
     ...(exposedIntervals !== undefined && { exposedIntervals: String(exposedIntervals) }),
     proof: { hops: proof.hops, leaves: [...new Set(needed)].filter((leaf) => leaf !== undefined) },

@@ -108,6 +108,14 @@ export const LEAVES = [
   { kind: 'text', key: 'text', value: 'text', proof: 'text' },
 ] as const;
 
+/** One direction's references for all intervals whose sums a run withholds (withheld.ts). */
+const WITHHELD_SIDE = {
+  run: 'text',
+  direction: 'text',
+  salt: 'text',
+  days: ['list', { day: 'text', references: 'text' }],
+} as const;
+
 const BILL = {
   form: 'text',
   invoice: INVOICE,
@@ -153,6 +161,7 @@ const BILL = {
       },
     ],
   ],
+  withheld: ['maybe', ['list', WITHHELD_SIDE]],
   /** Against the member's own supplier. Nothing proves it. */
   savingCents: ['maybe', 'text'],
   /** In how many intervals the public sums show the member, by the operator's count. */
@@ -169,6 +178,7 @@ export type BilledState = Shaped<typeof STATE>;
 export type VatDay = BilledState['vatDays'][number];
 export type Revision = NonNullable<InvoiceData['revisions']>[number];
 export type Deduction = NonNullable<InvoiceData['deducted']>[number];
+export type WithheldSide = Shaped<typeof WITHHELD_SIDE>;
 export type Bill = Shaped<typeof BILL>;
 
 /** One direction of one of the member's points on one day. */
@@ -337,15 +347,17 @@ interface PointDayContext {
   readonly openingKey: Uint8Array;
   readonly day: number;
   readonly key: SharingKey;
+  /** The intervals whose sums are withheld. */
+  readonly withheld: readonly number[];
 }
 
 /** The commitment that `sharingPoints` must hold for a point's day. */
 export function sealPointDay(point: BillPoint, context: PointDayContext): Uint8Array {
-  const { invoice, openingKey, day, key } = context;
+  const { invoice, openingKey, day, key, withheld } = context;
   const { direction, fractionPpm, rank, factorPpm, group, shared } = point;
   const measured = computeMeasured(point, key);
   const values = { day, direction, key, fractionPpm, rank, factorPpm, group, measured, shared };
-  if (point.givenBlinding !== undefined) return commitDay(values, point.givenBlinding);
+  if (point.givenBlinding !== undefined) return commitDay(values, point.givenBlinding, withheld);
   const blinding = expandBlinding(openingKey, {
     chainId: bytesOf<Hash>(invoice.chainId, 'invoice.chainId'),
     kind: 'day',
@@ -354,7 +366,7 @@ export function sealPointDay(point: BillPoint, context: PointDayContext): Uint8A
     run: Number(invoice.run),
     values,
   });
-  return commitDay(values, blinding);
+  return commitDay(values, blinding, withheld);
 }
 
 function isDay(text: string): boolean {
@@ -382,6 +394,11 @@ const VALUES: Grammar = [
   (text) => text.split(' ').every((value) => /^(0|[1-9]\d{0,14})$/.test(value)),
 ];
 
+const REFERENCES: Grammar = [
+  'entries such as 48:9731, separated by spaces',
+  (text) => text.split(' ').every((entry) => /^\d{1,3}:(\d{1,4}|10000)(:\d{1,15})?$/.test(entry)),
+];
+
 const RESOLUTION: Grammar = [
   `a divisor of ${COARSEST_RESOLUTION}`,
   (text) => /^[1-9]\d{0,4}$/.test(text) && COARSEST_RESOLUTION % BigInt(text) === 0n,
@@ -392,6 +409,7 @@ const GRAMMARS: ReadonlyMap<string, Grammar> = new Map(
   Object.entries({
     form: oneOf(BILL_FORM),
     openingKey: BYTES_32,
+    salt: BYTES_32,
     chainId: BYTES_32,
     'invoice.kind': oneOf('invoice', 'correction', 'reissue'),
     'lines.kind': oneOf('bought', 'sold', 'rest-bought', 'rest-sold', 'fee'),
@@ -427,6 +445,7 @@ const GRAMMARS: ReadonlyMap<string, Grammar> = new Map(
     metered: VALUES,
     shared: VALUES,
     resolution: RESOLUTION,
+    references: REFERENCES,
   }),
 );
 

@@ -15,9 +15,14 @@ import {
 import type { Bill, BillPoint, PointSpan } from './bill.js';
 import { createLocalDay, formatDay, parseDay } from './calendar.js';
 import { Leaves, readRun, readTariffs, type RunKey } from './leaves.js';
+import { findReferences, type References } from './withheld.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 
-export type BookPoint = InvoicePoint & PointSettings & Pick<BillPoint, 'givenBlinding'>;
+export interface BookPoint extends InvoicePoint, PointSettings, Pick<BillPoint, 'givenBlinding'> {
+  /** For the intervals of its day whose sums are withheld. */
+  readonly references: References;
+}
+
 type GivenValues = Bill['values'][number] & { readonly blinding?: string | undefined };
 
 export interface BookDay {
@@ -53,7 +58,11 @@ function createCalendar(zone: string, day: number, intervals: number): LocalDay 
 export const namePoint = ({ id, direction }: Pick<PointSpan, 'id' | 'direction'>): Explanation =>
   explain('errors.bills.point', { id, direction });
 
-function readPoint(span: PointSpan, values: GivenValues, day: SharingDay): BookPoint {
+function readPoint(
+  span: PointSpan,
+  values: GivenValues,
+  day: SharingDay,
+): Omit<BookPoint, 'references'> {
   const factorPpm = BigInt(span.factorPpm);
   const metered = values.metered.split(' ').map(BigInt);
   const resolution = values.resolution === undefined ? undefined : BigInt(values.resolution);
@@ -75,7 +84,7 @@ function readPoint(span: PointSpan, values: GivenValues, day: SharingDay): BookP
 type OpenedDays = Pick<BillBooks, 'days' | 'misfits'>;
 
 function openDays(
-  { leaves, key: { market }, run }: Pick<BillBooks, 'leaves' | 'key' | 'run'>,
+  { bill, leaves, key, run }: Omit<BillBooks, 'days' | 'misfits'>,
   spans: readonly PointSpan[],
   all: readonly GivenValues[],
 ): OpenedDays {
@@ -85,7 +94,7 @@ function openDays(
   const misfits = unused.size < all.length ? [explain('errors.bills.dayTwice')] : [];
   const days = new Map<number, BookDay>();
   const openDay = (day: number): BookDay => {
-    const sums = leaves.read(SHARING_DAYS, { market, day }, formatDay(day));
+    const sums = leaves.read(SHARING_DAYS, { market: key.market, day }, formatDay(day));
     const calendar = createCalendar(run.zone, day, sums.consumption.measured.length);
     return { calendar, sums, points: [] };
   };
@@ -108,7 +117,9 @@ function openDays(
       }
       const opened = days.get(day) ?? openDay(day);
       days.set(day, opened);
-      const point = readPoint(span, values, opened.sums);
+      const read = readPoint(span, values, opened.sums);
+      const references = findReferences(bill.withheld, { ...key, day, direction: read.direction });
+      const point = { ...read, references };
       const { length } = opened.calendar.clockMinutes;
       if (point.metered.length === length && point.shared.length === length)
         opened.points.push(point);
@@ -132,7 +143,7 @@ export function openCommitted(
   const key = { market: bill.invoice.market, run: number };
   const given = (bill.committed ?? []).filter(({ run }) => Number(run) === number);
   const spans = given.map((one) => ({ from: one.day, to: one.day, ...one }));
-  return openDays({ leaves, key, run: readRun(leaves, key) }, spans, given);
+  return openDays({ bill, leaves, key, run: readRun(leaves, key) }, spans, given);
 }
 
 /** Throws BAD_PROOF where the leaf of the run or of one of the member's days is missing. */

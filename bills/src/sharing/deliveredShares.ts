@@ -6,6 +6,10 @@ import {
   DSO_ROUNDING_MICRO_KWH,
 } from '../../../market/src/sharing/allocate.js';
 import { formatInterval } from '../../../market/src/sharing/dates.js';
+import {
+  computeReferenceTolerance,
+  expandReference,
+} from '../../../market/src/sharing/references.js';
 import type { BookDay, BookPoint } from './books.js';
 
 type DsoKey = 'dynamic' | 'static';
@@ -35,17 +39,24 @@ function recomputeShare(
   const shared = key === 'dynamic' ? least(consumption, generation) : read(sums.generation.shared);
   const { direction, fractionPpm } = point;
   const own = { direction, fractionPpm, measured: read(point.measured) };
-  return computeExpectedShare(key, own, { consumption, generation, shared }) as bigint;
+  const reference = point.references.get(at);
+  const totals = reference
+    ? expandReference(direction, reference)
+    : { consumption, generation, shared };
+  return computeExpectedShare(key, own, totals) as bigint;
 }
 
 /** On a rounded day, each value in the sums can be up to a step above the one that the DSO used. */
 function computeTolerance({ sums }: BookDay, point: BookPoint, at: number): bigint {
-  if (point.resolution === undefined) return DSO_ROUNDING_MICRO_KWH;
+  const measured = point.measured[at] as bigint;
+  const isWithheld = point.references.has(at);
+  const rounding = DSO_ROUNDING_MICRO_KWH + (isWithheld ? computeReferenceTolerance(measured) : 0n);
+  if (point.resolution === undefined) return rounding;
   const step = largest(point.resolution, DSO_ROUNDING_MICRO_KWH);
-  const total = largest(sums[point.direction].measured[at] as bigint, 1n);
-  const partPpm = largest(((point.measured[at] as bigint) * PPM) / total, point.fractionPpm);
+  const total = largest(isWithheld ? measured : (sums[point.direction].measured[at] as bigint), 1n);
+  const partPpm = largest((measured * PPM) / total, point.fractionPpm);
   const count = BigInt(sums.consumption.count + sums.generation.count);
-  return DSO_ROUNDING_MICRO_KWH + step + (step * count * partPpm) / PPM;
+  return rounding + step + (step * count * partPpm) / PPM;
 }
 
 function recomputePoint(days: readonly BookDay[], point: BookPoint, key: DsoKey): RecomputedShares {

@@ -9,6 +9,10 @@ import { countParts } from '../../../core/src/sharing.js';
 import { computeExpectedShare } from '../../../market/src/sharing/allocate.js';
 import { formatInterval } from '../../../market/src/sharing/dates.js';
 import { computeInvoice, type VatStatus } from '../../../market/src/sharing/invoice.js';
+import {
+  computeReferenceTolerance,
+  expandReference,
+} from '../../../market/src/sharing/references.js';
 import { SHARING_INVOICES, SHARING_POINTS } from '../../../state/src/markets/sharing/tables.js';
 import {
   type KnownGenesis,
@@ -46,6 +50,7 @@ import { BILL_TEMPLATES } from './page.js';
 import { listRaises, type PriceRaise } from './raises.js';
 import { addVatDays } from './revision.js';
 import { checkRevisions, type RevisionFindings } from './revised.js';
+import { checkWithheld } from './withheld.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 
 export interface BillFault {
@@ -106,6 +111,7 @@ export function verifyBill(found: FoundBill, known: KnownGenesis | KnownHeader):
     ['run', checkRun(books, known)],
     ['invoice', booked?.faults ?? []],
     ['days', books.misfits],
+    ['share', checkWithheld(bill, books.leaves)],
     ['commitment', opened.flatMap((one) => checkCommitments(books, one))],
     ['share', days.flatMap((day) => day.points.flatMap((one) => checkShares(day, one)))],
     ['amount', revised?.faults ?? checkAmounts(books)],
@@ -175,7 +181,8 @@ function checkCommitments(
   return days.flatMap(({ calendar: { day }, sums, points }) =>
     points.flatMap((point) => {
       const { direction } = point;
-      const own = sealPointDay(point, { invoice, openingKey, day, key: sums.key });
+      const withheld = [...point.references.keys()];
+      const own = sealPointDay(point, { invoice, openingKey, day, key: sums.key, withheld });
       // Validators added up exactly these parts.
       const isBooked = countFrom(0, countParts(sums[direction].count)).some((part) =>
         leaves
@@ -195,20 +202,26 @@ function findShareFault({ sums }: BookDay, point: BookPoint, i: number): Explana
   const read = (values: readonly bigint[]): bigint => values[i] as bigint;
   const [measured, shared] = [read(point.measured), read(point.shared)];
   const side = sums[direction];
-  if (measured > read(side.measured) || shared > read(side.shared))
+  const published = {
+    consumption: read(sums.consumption.measured),
+    generation: read(sums.generation.measured),
+    shared: read(side.shared),
+  };
+  const reference = point.references.get(i);
+  // Otherwise some members would be checked against the sums, and others against the references.
+  if (reference !== undefined && published.consumption + published.generation > 0n)
+    return explain('errors.bills.notWithheld');
+  if (reference === undefined && (measured > read(side.measured) || shared > published.shared))
     return explain('errors.bills.aboveSum');
   // A coarser step than the neighbours' would cut this member's share alone.
   if (read(side.measured) % (resolution ?? 1n) !== 0n) return explain('errors.bills.otherRounding');
   const expected = computeExpectedShare(
     sums.key,
     { direction, measured, fractionPpm, resolution },
-    {
-      consumption: read(sums.consumption.measured),
-      generation: read(sums.generation.measured),
-      shared: read(side.shared),
-    },
+    reference === undefined ? published : expandReference(direction, reference),
   );
-  if (expected !== undefined && magnitude(shared - expected) > 1n)
+  const tolerance = reference === undefined ? 1n : 1n + computeReferenceTolerance(measured);
+  if (expected !== undefined && magnitude(shared - expected) > tolerance)
     return explain('errors.bills.otherShare', {
       share: formatKwh(shared),
       key: sums.key,
@@ -286,7 +299,9 @@ function checkPage(books: BillBooks, html: string): Explanation[] {
   const { revisions, vatDays } = books.bill.invoice;
   // Template 1 would leave out the notices of these fields, and of corrected index prices.
   const isNewer = (revisions ?? vatDays) !== undefined || listIndexCorrections(books).length > 0;
-  if (isNewer && readPageTemplate(html) === 1) return [explain('errors.verify.otherPage')];
+  // Likewise, no template before 5 says that sums are withheld.
+  const leastTemplate = books.bill.withheld !== undefined ? 5 : isNewer ? 2 : 1;
+  if (readPageTemplate(html) < leastTemplate) return [explain('errors.verify.otherPage')];
   return comparePage(html, (language, version) => [BILL_TEMPLATES[version](books, language)]).map(
     ({ field, says, proved }) => explain('errors.bills.otherPage', { field, says, proved }),
   );

@@ -113,6 +113,7 @@ export function register(program: Command): void {
     .option('--allow-differences', "bill shares that differ from the DSO's")
     .option('--allow-no-address', 'bill members who have no address')
     .option('--allow-unusual-prices', 'bill prices that look like a typing error')
+    .option('--allow-exposure', "before rules version 10: publish sums that show a member's values")
     .option('--dry-run', 'show invoices and findings; store and send nothing')
     .option('--preview-hash <hash>', 'close only if the result is that of this dry run')
     .addHelpText('after', CLOSE_HELP)

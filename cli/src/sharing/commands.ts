@@ -197,6 +197,7 @@ export const FLAGS: Readonly<Record<string, string>> = {
   difference: '--allow-differences',
   noAddress: '--allow-no-address',
   price: '--allow-unusual-prices',
+  exposed: '--allow-exposure',
 };
 
 /** The console shows the same errors, so only the command names its options. */

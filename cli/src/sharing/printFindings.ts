@@ -41,7 +41,7 @@ const TITLES: Readonly<Record<FindingKind, string>> = {
   provisional: 'Provisional values',
   partial: "The DSO's shares for closed days are incomplete; import the missing ones",
   exposed: "Fewer than three members have a value, so the public sums show those members' values",
-  finer: "Finer digits than the others': values are rounded, but the DSO's shares show in the sums",
+  finer: "Finer digits than the others', so the values are rounded",
   unreconciled: "The DSO's shares do not add up, and were adjusted",
   recomputed: "The DSO's shares are booked, but differ from our recomputation",
 };

@@ -106,7 +106,7 @@ export async function approveRun(office: Office, wish: ApprovalWish): Promise<Cl
     );
   });
   try {
-    const consent = { allowNoAddress: true, allowUnusualPrices: true };
+    const consent = { allowNoAddress: true, allowUnusualPrices: true, allowExposure: true };
     const previewHash = preview.billing.hash;
     const closed = await closeBilling(office, { ...wish, ...consent, previewHash });
     // Later, more may be due than the preview has shown. What fails here stays listed under Bank.

@@ -28,7 +28,7 @@ const ALWAYS_ALLOWED: ReadonlySet<TxKind> = new Set([
   ...(['bindMeter', 'bindHashedMeter', 'describeMeter', 'unbindMeter', 'replaceMeter'] as const),
   ...(['issue', 'redeem', 'correct', 'forget'] as const),
   ...(['sharingTariff', 'sharingIndex', 'sharingPoints', 'sharingDay'] as const),
-  ...(['sharingInvoices', 'sharingSources', 'sharingRun'] as const),
+  ...(['sharingInvoices', 'sharingSources', 'sharingWithheld', 'sharingRun'] as const),
   'correctIndex',
   'sealDocuments',
   'feeList',

@@ -6,7 +6,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { writeTaggedJson } from '../../../rpc/src/protocol/taggedJson.js';
 import type { Issued } from './issue.js';
-import type { Rehearsal } from './rehearsal.js';
+import type { BillingFinding, Rehearsal } from './rehearsal.js';
 
 const HASH_CHARS = 16;
 const MAX_NAMED_MEMBERS = 10;
@@ -14,7 +14,7 @@ const MAX_NAMED_DOUBTS = 10;
 
 /** Something that is allowed, but is usually a mistake. */
 export interface Question {
-  readonly kind: 'noAddress' | 'price';
+  readonly kind: 'noAddress' | 'price' | 'exposed';
   readonly text: Explanation;
 }
 
@@ -23,6 +23,8 @@ export interface CloseConsent {
   readonly previewHash?: string | undefined;
   readonly allowNoAddress?: boolean | undefined;
   readonly allowUnusualPrices?: boolean | undefined;
+  /** Publishes sums that show members' values, on a chain whose rules cannot withhold them. */
+  readonly allowExposure?: boolean | undefined;
   /** Closes a prepaid market's run without waiting for the households' confirmation. */
   readonly allowUnconfirmed?: boolean | undefined;
 }
@@ -48,15 +50,20 @@ function askForAddresses(issued: readonly Issued[]): Question[] {
   return [{ kind: 'noAddress', text }];
 }
 
-type Result = Pick<Rehearsal, 'issued' | 'doubts'>;
+interface Result extends Pick<Rehearsal, 'issued' | 'doubts'> {
+  readonly findings?: readonly Pick<BillingFinding, 'kind'>[];
+}
 
-export function listQuestions({ issued, doubts = [] }: Result): Question[] {
+export function listQuestions({ issued, doubts = [], findings = [] }: Result): Question[] {
   const text = explain('errors.priceDoubts.question', {
     doubts: doubts.slice(0, MAX_NAMED_DOUBTS),
   });
   return [
     ...askForAddresses(issued),
     ...(doubts.length > 0 ? [{ kind: 'price', text } as const] : []),
+    ...(findings.some(({ kind }) => kind === 'exposed')
+      ? [{ kind: 'exposed', text: explain('errors.invoices.exposed') } as const]
+      : []),
   ];
 }
 
@@ -64,7 +71,11 @@ export function listQuestions({ issued, doubts = [] }: Result): Question[] {
 export function checkConsent(result: Result, consent: CloseConsent): void {
   if (consent.previewHash !== undefined && consent.previewHash !== hashIssued(result.issued))
     throw new ExplainedError('CONFLICT', explain('errors.invoices.previewOutdated'));
-  const isAllowed = { noAddress: consent.allowNoAddress, price: consent.allowUnusualPrices };
+  const isAllowed = {
+    noAddress: consent.allowNoAddress,
+    price: consent.allowUnusualPrices,
+    exposed: consent.allowExposure,
+  };
   const open = listQuestions(result).filter(({ kind }) => isAllowed[kind] !== true);
   if (open.length === 0) return;
   const questions = open.map(({ text }) => text);

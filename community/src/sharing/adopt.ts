@@ -40,7 +40,8 @@ import { sumPoints } from './corrections.js';
 import { createCalendars, type OnProgress } from './days.js';
 import { freezeWithDocuments } from './documents.js';
 import { recordRunEnergy } from './energySums.js';
-import { findUnfinishedRun, listDays, listRuns, readSums, saveDay, saveRun } from './frozen.js';
+import { findUnfinishedRun, listDays, listRuns, saveDay, saveRun } from './frozen.js';
+import { mayWithhold, readPublicSums } from './withheld.js';
 import { listInvoices, type Prices } from './invoices.js';
 import { readBilledState, saveRevision } from './revisions.js';
 import { holdBooks } from './lock.js';
@@ -61,6 +62,7 @@ interface Published {
   readonly closed: ChainRun;
   readonly days: ReadonlyMap<number, SharingDay>;
   readonly closingDay: number;
+  readonly withholds: boolean;
 }
 
 interface Adopting extends AdoptOptions {
@@ -75,7 +77,8 @@ async function fetchPublished(books: Books, closed: ChainRun): Promise<Published
     const leaf = await readLeaf(books, SHARING_DAYS, { market: books.market, day });
     days.set(day, present(leaf, 'a closed run has all its days'));
   }
-  return { closed, days, closingDay: await findClosingDay(books, closed) };
+  const withholds = await mayWithhold(books, closed.run);
+  return { closed, days, closingDay: await findClosingDay(books, closed), withholds };
 }
 
 /** Deletes the runs from `firstRun` on, whose documents no member has got or others replace. */
@@ -110,7 +113,7 @@ export function forgetRuns(register: Register, firstRun: number): void {
 
 /** Whether the register's day has the published sums, whatever the blindings. */
 export function hasPublishedSums(register: Register, day: number, leaf: SharingDay): boolean {
-  const sums = readSums(register, { run: leaf.run, day });
+  const sums = readPublicSums(register, { run: leaf.run, day });
   if (sums === undefined) return false;
   return isSameValue(SHARING_DAYS.value, leaf, {
     run: leaf.run,
@@ -127,7 +130,7 @@ const MISMATCH_CODES: readonly string[] = ['CHECK_FAILED', 'NOT_FOUND', 'TOO_LAR
 function recompute(adopting: Adopting, published: Published, hasCorrections: boolean): boolean {
   const { books, chainId, prices, onProgress } = adopting;
   const { register } = books;
-  const { closed, days, closingDay } = published;
+  const { closed, days, closingDay, withholds } = published;
   const { run, firstDay, lastDay } = closed;
   const freezeAndCompare = (): void => {
     const { issued, assumed } = freezeWithDocuments(register, {
@@ -137,6 +140,7 @@ function recompute(adopting: Adopting, published: Published, hasCorrections: boo
       chainId,
       prices: { ...prices, tariffs: prices.tariffs.slice(0, closed.publishedTariffs) },
       issueDay: closingDay,
+      withholds,
       skipsCorrections: !hasCorrections,
       takesLine: createLostLineTest(register, closingDay),
       checkFindings: () => undefined,
@@ -145,6 +149,7 @@ function recompute(adopting: Adopting, published: Published, hasCorrections: boo
     const own = computeTotals(books, present(listRuns(register).at(-1), 'the run is frozen'));
     const fields = ['invoices', 'totalCents', 'corrections', 'correctionCents'] as const;
     const isSame =
+      own.boughtMicroKwh === closed.boughtMicroKwh &&
       fields.slice(0, hasCorrections ? 4 : 2).every((field) => own[field] === closed[field]) &&
       [...days].every(([day, leaf]) => hasPublishedSums(register, day, leaf));
     if (!isSame) throw new ProtocolError('CHECK_FAILED', `run ${run} had other values`);

@@ -33,6 +33,7 @@ import { LIVE_SOURCE, readDay } from '../register/values.js';
 import { findDoubleMeters } from './auditMeters.js';
 import { exceedsSums, listFalseShares } from './auditShares.js';
 import { findSourceFault } from './auditSources.js';
+import { findReferenceFaults, findWithheldFaults } from './auditWithheld.js';
 import { type Books, fetchPrices, isSameValue, readLeaf } from './books.js';
 import { hasSameValues, listUnbilledDays, selectPrices } from './corrections.js';
 import { collectPoint, createCalendars, type OnProgress } from './days.js';
@@ -72,6 +73,7 @@ import { listErasedSpans } from './revisions.js';
 import { addVatDays } from '../../../bills/src/sharing/revision.js';
 import { hasPublishedSums } from './adopt.js';
 import { isAbandoned } from './chainRuns.js';
+import { listWithheldIntervals, readPublicSums } from './withheld.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 export interface AuditReport {
@@ -128,8 +130,9 @@ async function auditCommitments(audit: Auditing, { day, leaf, points, erased }: 
   const { parts } = await client.call('sharing_day', { market, day: String(day) });
   const published = new Set(parts.flatMap(({ commitments }) => commitments));
   const date = formatDay(day);
+  const withheld = listWithheldIntervals(audit.books.register, { run: leaf.run, day });
   for (const point of points)
-    if (!published.delete(toHex(commitDay(point, point.blinding))))
+    if (!published.delete(toHex(commitDay(point, point.blinding, withheld))))
       audit.faults.push(`${date}: the values of ${namePoint(point)} open no published commitment`);
   audit.checked.commitments += points.length;
   for (const direction of DIRECTIONS) {
@@ -193,14 +196,16 @@ async function auditDay(audit: Auditing, run: Run, at: Pick<AuditedDay, 'day' | 
   const { register, market } = books;
   const version = { run: run.run, day: at.day };
   const leaf = await readLeaf(books, SHARING_DAYS, { market, day: at.day });
-  const sums = readSums(register, version);
-  if (!leaf || !sums || !isSameValue(SHARING_DAYS.value, leaf, { run: run.run, ...sums })) {
+  const [sums, shown] = [readSums(register, version), readPublicSums(register, version)];
+  const isSame = leaf && shown && isSameValue(SHARING_DAYS.value, leaf, { run: run.run, ...shown });
+  if (!sums || !isSame) {
     faults.push(`${formatDay(at.day)}: the sums on the chain are not those of the register`);
     return false;
   }
   const audited = { ...at, leaf, points: readDayPoints(register, version) };
   await auditCommitments(audit, audited);
-  auditShares(audit, leaf, audited.points);
+  auditShares(audit, sums, audited.points);
+  faults.push(...findWithheldFaults(books, { ...version, sums, points: audited.points }));
   audit.checked.days++;
   return auditValues(audit, audited);
 }
@@ -337,6 +342,7 @@ async function auditRun(audit: Auditing, run: Run, onProgress?: OnProgress): Pro
   if (due.size !== run.tariffs.length || !run.tariffs.every((number) => due.has(number)))
     faults.push(`${name} was not billed with the tariff versions that held on its days`);
   await auditSeals(audit, run, invoices);
+  faults.push(...(await findReferenceFaults(books, run)));
   await auditDays(audit, run, onProgress);
   faults.push(...findDoubleMeters(register, run));
   if (isKept) auditAmounts(audit, run, invoices);

@@ -34,6 +34,7 @@ import {
   type StoredInvoice,
 } from './invoices.js';
 import { listCommittedPoints } from './revisions.js';
+import { listWithheldSides } from './withheld.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -115,6 +116,8 @@ export function buildMemberBill(billed: BilledRun, stored: StoredInvoice): Bill 
   const member = findMember(register, stored.member);
   if (member === undefined) return undefined;
   const { secret } = member;
+  const runs = new Set([run.run, ...(invoice.revisions ?? []).map((one) => Number(one.run))]);
+  const withheld = [...runs].flatMap((one) => listWithheldSides(register, one));
   if (invoice.kind !== 'invoice') {
     const committed = listCommittedDays(billed, stored);
     return assembleBill(proof, {
@@ -122,6 +125,7 @@ export function buildMemberBill(billed: BilledRun, stored: StoredInvoice): Bill 
       secret,
       days: [],
       committed,
+      withheld,
       ...(!isCorrection && { exposedIntervals }),
     });
   }
@@ -130,7 +134,7 @@ export function buildMemberBill(billed: BilledRun, stored: StoredInvoice): Bill 
   const supplier = findSupplier(register, member.id);
   const vat = invoice.member.vat as VatStatus;
   const savingCents = supplier && findSavingCents({ ...prices, days, vat }, supplier);
-  return assembleBill(proof, { invoice, secret, days, savingCents, exposedIntervals });
+  return assembleBill(proof, { invoice, secret, days, savingCents, exposedIntervals, withheld });
 }
 
 export interface BillOptions {

@@ -47,6 +47,7 @@ import {
   refuseOtherBooks,
 } from './publishRun.js';
 import { findFirstOpenDay } from './tables.js';
+import { mayWithhold } from './withheld.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { type Adoption, findAdoption } from '../invoices/adoptions.js';
@@ -274,6 +275,7 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
     ...span,
     ...(await planCorrections(books, closed)),
     chainId: actor.chainId,
+    withholds: await mayWithhold(books, run),
     onProgress: options.onProgress,
     prices: { tariffs: tariffs.slice(0, closed?.publishedTariffs), indexes },
     checkFindings({ findings, differences }: RunFindings) {

@@ -100,37 +100,48 @@ export function collectPoint(
   return { id, direction, member, fractionPpm, rank, factorPpm, resolution, metered, delivered };
 }
 
-type MeasuredPoint = Pick<FrozenPoint, 'member' | 'direction' | 'measured'>;
+type SharedPoint = Pick<FrozenPoint, 'member' | 'direction' | 'measured' | 'shared'>;
 
-/** The members whom the sums of an interval show: all with a value, if they are too few. */
-function listExposed(side: readonly MeasuredPoint[], at: number): number[] {
+/** The members that pass the test, if they are too few to hide each other. */
+function listTooFew<Point extends Pick<HeldPoint, 'member'>>(
+  side: readonly Point[],
+  isShown: (point: Point) => boolean,
+): number[] {
   const members = new Set<number>();
-  for (const { member, measured } of side) {
-    if ((measured[at] ?? 0n) > 0n) members.add(member);
+  for (const point of side) {
+    if (isShown(point)) members.add(point.member);
     if (members.size === MIN_HIDING_MEMBERS) return [];
   }
   return [...members];
 }
 
-/** Adds the intervals whose sums show members' values. `exposed` counts them by member. */
-export function inspectExposure(
-  points: readonly MeasuredPoint[],
-  { calendar, findings }: DaySource,
-  exposed: Map<number, number>,
-): void {
+/** A sum of one interval that would show the values of these members. */
+export interface Exposure {
+  readonly at: number;
+  readonly direction: Direction;
+  readonly members: readonly number[];
+}
+
+/** In the order of time. `steps`: a share with finer digits than these shows in the sum too. */
+export function listExposures(
+  points: readonly SharedPoint[],
+  steps: Readonly<Record<Direction, bigint>> | undefined,
+): Exposure[] {
   const sides = DIRECTIONS.map((direction) => ({
     direction,
     side: points.filter((point) => point.direction === direction),
   }));
-  for (const at of calendar.clockMinutes.keys()) {
-    const shown = sides.flatMap(({ direction, side }) => {
-      const members = listExposed(side, at);
-      if (members.length > 0)
-        findings?.add({ kind: 'exposed', point: '', direction }, calendar, at);
-      return members;
-    });
-    for (const member of new Set(shown)) exposed.set(member, (exposed.get(member) ?? 0) + 1);
-  }
+  return [...(points[0]?.measured.keys() ?? [])].flatMap((at) =>
+    sides.flatMap(({ direction, side }) => {
+      const step = steps?.[direction] ?? 1n;
+      const members = [
+        ...listTooFew(side, ({ measured }) => (measured[at] ?? 0n) > 0n),
+        ...listTooFew(side, ({ shared }) => (shared[at] ?? 0n) > 0n),
+        ...(step > 1n ? listTooFew(side, ({ shared }) => (shared[at] ?? 0n) % step !== 0n) : []),
+      ];
+      return members.length > 0 ? [{ at, direction, members }] : [];
+    }),
+  );
 }
 
 /** Adds the intervals whose delivered shares do not add up, or do not follow from a key. */

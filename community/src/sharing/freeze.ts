@@ -9,7 +9,7 @@ import {
   SHARING_PART_ITEMS,
 } from '../../../core/src/limits.js';
 import { DIRECTIONS } from '../../../core/src/sharing.js';
-import { deriveBlinding, hashSalted } from '../../../core/src/sharingCommitments.js';
+import { bindBlinding, deriveBlinding, hashSalted } from '../../../core/src/sharingCommitments.js';
 import { allocateShares } from '../../../market/src/sharing/allocate.js';
 import { findTariff } from '../../../market/src/sharing/invoice.js';
 import type { LocalDay, PointShares } from '../../../market/src/sharing/model.js';
@@ -57,7 +57,7 @@ import {
   type Finding,
   Findings,
   inspectDeliveredShares,
-  inspectExposure,
+  type Exposure,
   inspectPartialShares,
   type OnProgress,
 } from './days.js';
@@ -78,9 +78,10 @@ import {
 import { type MemberDay, type Prices, saveInvoice } from './invoices.js';
 import { type Correction, openCorrections } from './memberCorrections.js';
 import { countRunTariffs } from './revisions.js';
-import { addResolutions, inspectFinerPoints } from './resolution.js';
+import { addResolutions, inspectFinerPoints, listDayExposures } from './resolution.js';
 import { readIssuer } from './setUp.js';
 import { listUnsentMarks } from './unsentMarks.js';
+import { saveWithheld } from './withheld.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 
@@ -113,6 +114,8 @@ export interface RunPlan extends Pick<Run, 'run' | 'firstDay' | 'lastDay'> {
   readonly checkFindings: (found: RunFindings) => void;
   /** Gives the numbers of the documents; by default those of a new run. */
   readonly takeNumber?: () => string;
+  /** Keeps the sums that would show a member's values off the chain. */
+  readonly withholds?: boolean;
   /** Leaves changed days of earlier runs to the next run. */
   readonly skipsCorrections?: boolean;
   readonly onBill?: (bill: FrozenBill) => void;
@@ -157,6 +160,22 @@ function compareShares({ register, comparison }: Freezing, day: ComparedDay): vo
   for (const [point, shares] of differing) saveAcceptedShares(register, point, shares);
 }
 
+/** Returns the intervals to withhold. Where the chain's rules allow none, they become findings. */
+function handleExposures(
+  { withholds, findings, exposed }: Freezing,
+  calendar: LocalDay,
+  exposures: readonly Exposure[],
+): number[] {
+  const byInterval = Map.groupBy(exposures, ({ at }) => at);
+  if (withholds === true) return [...byInterval.keys()];
+  for (const { at, direction } of exposures)
+    findings.add({ kind: 'exposed', point: '', direction }, calendar, at);
+  for (const own of byInterval.values())
+    for (const member of new Set(own.flatMap(({ members }) => members)))
+      exposed.set(member, (exposed.get(member) ?? 0) + 1);
+  return [];
+}
+
 function freezeDay(freezing: Freezing, day: number): void {
   const { register, chainId, run, findings, sources } = freezing;
   const key = selectDayKey(register, freezing.settings, day);
@@ -186,15 +205,21 @@ function freezeDay(freezing: Freezing, day: number): void {
     const context = { chainId, kind: 'day', point: point.id, day, run, values } as const;
     return { blinding: deriveBlinding(member.secret, context), ...values };
   });
-  inspectExposure(points, source, freezing.exposed);
+  const withheld = handleExposures(freezing, calendar, listDayExposures(points, rounding));
   compareShares(freezing, {
     points,
     lookUp: source.lookUp,
     runKey: findKey(freezing.settings, day),
   });
-  const sums = sumPoints(key, calendar.clockMinutes.length, points);
+  const bound = points.map((point) => ({
+    ...point,
+    blinding: bindBlinding(point, point.blinding, withheld),
+  }));
+  const sums = sumPoints(key, calendar.clockMinutes.length, bound);
   checkSums(day, sums);
   saveDay(register, { run, day }, { sums, points });
+  const secrets = points.map(({ member }) => (freezing.members.get(member) as Member).secret);
+  saveWithheld(register, { run, day, intervals: withheld, sums, secrets });
 }
 
 type Correcting = Pick<Freezing, 'register' | 'settings' | 'run' | 'findings' | 'sources'>;

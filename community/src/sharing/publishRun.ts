@@ -20,6 +20,7 @@ import {
   SHARING_POINTS,
   SHARING_RUNS,
   SHARING_SOURCES,
+  SHARING_WITHHELD,
   type SharingDay,
 } from '../../../state/src/markets/sharing/tables.js';
 import { defineMeta, type Register } from '../register/database.js';
@@ -32,7 +33,6 @@ import {
   type PointCommitment,
   type Run,
   readDayPoints,
-  readSums,
   saveCommitments,
   saveRun,
 } from './frozen.js';
@@ -42,6 +42,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { markClosed } from '../invoices/runTable.js';
 import { readChainBooks } from './chainRuns.js';
+import { describeWithheld, listWithheldIntervals, readPublicSums } from './withheld.js';
 
 export const runTotals = record('totals of a run', RUN_FIELDS);
 
@@ -90,7 +91,7 @@ export function checkDay(
   leaf: SharingDay | undefined,
 ): boolean {
   if (leaf === undefined) return false;
-  const sums = readSums(register, version);
+  const sums = readPublicSums(register, version);
   if (sums && isSameValue(SHARING_DAYS.value, leaf, { run: version.run, ...sums })) return true;
   const what = explain('errors.sharing.items.day', { day: formatDay(version.day) });
   throw refuseOtherBooks(what, version.remedy ?? 'abandon');
@@ -98,7 +99,10 @@ export function checkDay(
 
 function createDayPublication(books: Books, run: number, day: number): Publication {
   const { register, market } = books;
-  const sums = present(readSums(register, { run, day }), 'retention spares an unfinished run');
+  const sums = present(
+    readPublicSums(register, { run, day }),
+    'retention spares an unfinished run',
+  );
   return {
     tx: { kind: 'sharingDay', body: { market, run, day, ...sums } },
     what: explain('errors.sharing.items.sums', { day: formatDay(day) }),
@@ -108,13 +112,31 @@ function createDayPublication(books: Books, run: number, day: number): Publicati
 }
 
 /** Computes the commitments that the day still lacks. */
-const commitPoints = (register: Register, version: DayVersion): PointCommitment[] =>
-  readDayPoints(register, version).map((point) => ({
+function commitPoints(register: Register, version: DayVersion): PointCommitment[] {
+  const withheld = listWithheldIntervals(register, version);
+  return readDayPoints(register, version).map((point) => ({
     day: point.day,
     direction: point.direction,
     id: point.id,
-    commitment: point.commitment ?? commitDay(point, point.blinding),
+    commitment: point.commitment ?? commitDay(point, point.blinding, withheld),
   }));
+}
+
+/** It precedes the days, so that a register that has lost the run knows how they were frozen. */
+function listWithheldParts(books: Books, run: Run): Publication[] {
+  const [key, withheld] = [{ market: books.market, run: run.run }, describeWithheld(books, run)];
+  if (withheld === undefined) return [];
+  async function isPublished(): Promise<boolean> {
+    const leaf = await readLeaf(books, SHARING_WITHHELD, key);
+    return (
+      leaf !== undefined &&
+      withheld !== undefined &&
+      isSameValue(SHARING_WITHHELD.value, leaf, withheld)
+    );
+  }
+  const what = explain('errors.sharing.items.references');
+  return [{ tx: { kind: 'sharingWithheld', body: { ...key, ...withheld } }, what, isPublished }];
+}
 
 function listPointParts(
   books: Books,
@@ -250,6 +272,7 @@ export async function publishRun(
     // All days at once, because a continuous backup reads the whole register after each write.
     books.register.transact(() => saveCommitments(books.register, run.run, committed));
     yield* listRunParts(books, run.run);
+    yield* listWithheldParts(books, run);
   }
   const tx = { kind: 'sharingRun', body: { ...key, ...totals } } as const;
   // A node takes sums only after their parts are final, and a run only after its days.

@@ -16,11 +16,12 @@ import { listUnpublished } from './fetchedPrices.js';
 import type { RunPlan } from './freeze.js';
 import { listRuns } from './frozen.js';
 import { listUnexplainedSeals } from './lostSeals.js';
+import { mayWithhold } from './withheld.js';
 
 const DATE_CHARS = 10;
 /** What a freeze writes. It takes seconds, for which a preview must not lock the register. */
 export const FROZEN_TABLES = {
-  copied: ['runs', 'run_days', 'run_sources'],
+  copied: ['runs', 'run_days', 'run_sources', 'run_withheld'],
   extended: ['run_points', 'accepted_shares', 'invoices', 'revisions'],
 };
 
@@ -62,6 +63,7 @@ export async function rehearseRun(
   const today = findLocalDay(settings.zone, register.now());
   const isOver = askedDay < today;
   const defers = (await listUnexplainedSeals(books)).length > 0;
+  const withholds = await mayWithhold(books, listRuns(register).length + 1);
   return register.rehearseAside(FROZEN_TABLES, () => {
     const firstDay = selectFirstDay(register, wish.from, askedDay);
     // Days whose values cannot have arrived yet would only be reported as gaps.
@@ -74,6 +76,7 @@ export async function rehearseRun(
       issueDay: today,
       prices,
       chainId: chainId as RunPlan['chainId'],
+      withholds,
       skipsCorrections: defers,
       skipsFeeChanges: defers,
       checkFindings: () => undefined,

@@ -6,8 +6,8 @@ import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { COARSEST_RESOLUTION } from '../../../market/src/sharing/allocate.js';
 import type { SharingKey } from '../../../market/src/sharing/model.js';
 import type { Settings } from '../register/settings.js';
-import { type DaySource, MIN_HIDING_MEMBERS } from './days.js';
-import type { HeldPoint } from './frozen.js';
+import { type DaySource, type Exposure, listExposures, MIN_HIDING_MEMBERS } from './days.js';
+import type { FrozenPoint, HeldPoint } from './frozen.js';
 
 /** The divisors of the coarsest resolution, largest first. Power in W gives steps of 0.25 Wh. */
 const STEPS = Array.from({ length: Number(COARSEST_RESOLUTION) }, (_, i) => BigInt(i + 1))
@@ -68,10 +68,11 @@ export function addResolutions<Point extends HeldPoint>(
   }));
 }
 
-/**
- * Adds the intervals in which few members are finer than the others. A metered value is then
- * rounded; a share of the DSO stays as it is, and shows in the sums.
- */
+/** The sums that would show members' values. The DSO's shares are not rounded, so they may too. */
+export const listDayExposures = (points: readonly FrozenPoint[], day: RoundedDay): Exposure[] =>
+  listExposures(points, day.key === 'as-delivered' ? findResolutions(points, day) : undefined);
+
+/** Adds the intervals in which a metered value is finer than the others', and so is rounded. */
 export function inspectFinerPoints(
   points: readonly HeldPoint[],
   day: RoundedDay,
@@ -79,15 +80,8 @@ export function inspectFinerPoints(
 ): void {
   const steps = findResolutions(points, day);
   if (steps === undefined) return;
-  for (const direction of DIRECTIONS) {
-    const side = points.filter((point) => point.direction === direction);
-    const isFiner = (value = 0n): boolean => value % steps[direction] !== 0n;
-    for (const at of calendar.clockMinutes.keys()) {
-      const shares = side.filter(({ delivered }) => isFiner(delivered?.[at]));
-      const areFew = new Set(shares.map(({ member }) => member)).size < MIN_HIDING_MEMBERS;
-      const values = side.filter(({ metered }) => isFiner(metered[at]));
-      for (const { id } of new Set([...values, ...(areFew ? shares : [])]))
+  for (const { id, direction, metered } of points)
+    for (const [at, value] of metered.entries())
+      if (value % steps[direction] !== 0n)
         findings?.add({ kind: 'finer', point: id, direction }, calendar, at);
-    }
-  }
 }

@@ -128,6 +128,15 @@ CREATE TABLE reissued_facts (
 ) STRICT;
 `;
 
+// `entries` are the references of a day's withheld intervals, as bills carry them.
+const WITHHELD_SCHEMA = `
+CREATE TABLE run_withheld (
+  run INTEGER NOT NULL, day INTEGER NOT NULL, direction TEXT NOT NULL, salt BLOB NOT NULL,
+  entries TEXT NOT NULL, PRIMARY KEY (run, direction, day),
+  FOREIGN KEY (day, run) REFERENCES run_days ON DELETE CASCADE
+) STRICT;
+`;
+
 /** The first day after the last run, or before any run the chosen day or the first with a value. */
 export function findFirstOpenDay(register: Register): number | undefined {
   const last = listRuns(register).at(-1);
@@ -208,6 +217,7 @@ export const RUN_TABLES: RegisterExtension = {
     RESOLUTION_SCHEMA,
     REVISIONS_SCHEMA,
     ERASURE_SCHEMA,
+    WITHHELD_SCHEMA,
   ],
   listObstacles,
   exportMember,

@@ -4,6 +4,8 @@ import { decode } from '../../../core/src/codec/codec.js';
 import { ignorePruned } from '../../../core/src/errors.js';
 import { computeNeighbourEnergy, subtractEnergy } from '../../../core/src/excess.js';
 import { MAX_TX_BYTES } from '../../../core/src/limits.js';
+import { COVERAGE_STEPS } from '../../../core/src/sharing.js';
+import type { LocalDay } from '../../../market/src/sharing/model.js';
 import { type SharingTariff, sharingTariff } from '../../../core/src/sharingTariff.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import type { IndexPart } from '../../../market/src/sharing/prices.js';
@@ -94,6 +96,35 @@ async function fetchPages<T extends { readonly cursor?: string | undefined }>(
 
 type AcceptedDay = NonNullable<ResultOf<'sharing_day'>['accepted']>;
 
+/**
+ * A withheld interval has 0 in all sums. It gets the mean consumption of the day's other intervals,
+ * and the generation that the run's coverage gives for its hour.
+ */
+function estimateWithheld(
+  sums: AcceptedDay,
+  day: LocalDay,
+  coverage: readonly string[],
+): AcceptedDay {
+  const shown = sums.consumption.measured.map(Number).filter((value) => value > 0);
+  const usual = shown.reduce((sum, value) => sum + value, 0) / Math.max(1, shown.length);
+  const fill = (values: readonly string[], estimate: (part: number) => number): string[] =>
+    values.map((value, i) => {
+      if (sums.consumption.measured[i] !== '0' || sums.generation.measured[i] !== '0') return value;
+      const steps = Number(coverage[Math.floor((day.clockMinutes[i] ?? 0) / 60)] ?? 0);
+      return String(usual * estimate(steps / COVERAGE_STEPS));
+    });
+  const { consumption, generation } = sums;
+  return {
+    ...sums,
+    consumption: {
+      ...consumption,
+      measured: fill(consumption.measured, () => 1),
+      shared: fill(consumption.shared, (part) => Math.min(1, part)),
+    },
+    generation: { ...generation, measured: fill(generation.measured, (part) => part) },
+  };
+}
+
 /** An interval that is longer than an hour, or lies across two, is spread evenly. */
 function listDayHours(sums: AcceptedDay, startMs: number, intervalMs: number): CommunityHour[] {
   const { consumption, generation } = sums;
@@ -125,25 +156,26 @@ export async function fetchSharingBooks(
     .map(({ bytes }) => decode(sharingTariff, bytesOf(bytes), { maxBytes: MAX_TX_BYTES }));
   const [runs, intervalMs] = [Number(pages[0]?.runs), Number(pages[0]?.intervalMs)];
   if (known?.runs === runs) return { ...known, tariffs };
-  const days = new Set<number>();
+  const days = new Map<number, readonly string[] | undefined>();
   let zone: string | undefined;
   for (let run = runs; run >= 1 && days.size < PAST_DAYS; run--) {
     const answer = await node.call('sharing_run', { market, run: String(run), sumsOnly: true });
     zone ??= answer.closed?.zone;
-    for (const day of answer.days) days.add(Number(day));
+    for (const day of answer.days) days.set(Number(day), answer.withheld?.coverage);
   }
   zone ??= of.zone;
   const hours: CommunityHour[] = [];
   let homes = 0;
-  for (const day of [...days].sort((a, b) => a - b).slice(-PAST_DAYS)) {
+  for (const day of [...days.keys()].sort((a, b) => a - b).slice(-PAST_DAYS)) {
     const { accepted } = await node.call('sharing_day', {
       market,
       day: String(day),
       sumsOnly: true,
     });
     if (accepted === null) continue;
-    const { startMs } = createLocalDay(zone, day, intervalMs);
-    hours.push(...listDayHours(accepted, startMs, intervalMs));
+    const [calendar, coverage] = [createLocalDay(zone, day, intervalMs), days.get(day)];
+    const sums = coverage ? estimateWithheld(accepted, calendar, coverage) : accepted;
+    hours.push(...listDayHours(sums, calendar.startMs, intervalMs));
     homes = Number(accepted.consumption.count);
   }
   return { zone, tariffs, runs, past: { homes, hours } };

@@ -19,6 +19,7 @@ import {
   SHARING_POINTS,
   SHARING_RUNS,
   SHARING_SOURCES,
+  SHARING_WITHHELD,
   SHARING_TARIFFS,
 } from '../../../state/src/markets/sharing/tables.js';
 import type { World } from '../../../state/src/world.js';
@@ -203,6 +204,16 @@ export const sharingMethods = {
     result: stated({
       closed: closedRun.describe('null: not closed yet, so its parts can be replaced').nullable(),
       days: list(day).describe('the accepted days'),
+      withheld: z
+        .object({
+          consumption: hash("salted hash of the consumers' references"),
+          generation: hash("salted hash of the producers' references"),
+          coverage: list(count('generation in quarters of consumption, at most 8')).describe(
+            'over the withheld intervals of each hour of the local clock; may be empty',
+          ),
+        })
+        .describe('present if the days have 0 in place of sums that would show a member')
+        .optional(),
       invoices: list(
         z.object({
           part,
@@ -221,8 +232,10 @@ export const sharingMethods = {
       const world = openBooks(view, key.market);
       const group = formatRunGroup(key);
       const invoices = isShort ? [] : world.entries(SHARING_INVOICES, group);
+      const withheld = world.get(SHARING_WITHHELD, key);
       return {
         closed: world.get(SHARING_RUNS, key) ?? null,
+        ...(withheld && { withheld }),
         days: listAcceptedDays(world, key.market, key.run),
         invoices: invoices.map((leaf) => ({ part: leaf.key.part, entries: leaf.value.entries })),
         sources: world

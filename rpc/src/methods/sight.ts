@@ -132,6 +132,7 @@ const BODIES: Readonly<Record<TxKind, Closeness>> = {
   sharingDay: 'public',
   sharingInvoices: 'public',
   sharingSources: 'public',
+  sharingWithheld: 'public',
   sharingRun: 'public',
   tie: 'public',
   closeTie: 'public',

@@ -1,5 +1,6 @@
 // A centre keeps the books of a `sharing` market: runs of one day each. Commitments are costly, so
 // every seed sends the same ones, and only for the first runs.
+import type { Hash } from '../../../core/src/hash.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import type { SharingKind } from '../../src/markets/sharing/books.js';
 import { EMPTY_BOOKS, SHARING_BOOKS, type SharingBooks } from '../../src/markets/sharing/tables.js';
@@ -55,5 +56,10 @@ export const SHARING_GENERATORS: Generators<SharingKind> = {
   sharingDay: generate(({ run }) => [run.sums]),
   sharingInvoices: generate(({ run }) => [run.invoices]),
   sharingSources: generate(({ run }) => [run.sources]),
+  sharingWithheld: generate(({ run }, { random }) => {
+    const [hash] = run.sources.hashes as [Hash];
+    const coverage = [Number(random.amount(0n, 9n))];
+    return [{ run: run.sources.run, consumption: hash, generation: hash, coverage }];
+  }),
   sharingRun: generate(({ run }) => [run.totals]),
 };

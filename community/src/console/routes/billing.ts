@@ -113,6 +113,7 @@ export const billingRoutes = {
         ...wish,
         allowNoAddress: hasAsked,
         allowUnusualPrices: hasAsked,
+        allowExposure: hasAsked,
       });
     },
   }),

@@ -1,9 +1,9 @@
-// sharingInvoices, sharingSources and sharingRun: a billing run closes when its invoices add up to
-// its totals and to its days (market-sharing 3.6, 3.7).
+// sharingInvoices, sharingSources, sharingWithheld and sharingRun: a billing run closes when its
+// invoices add up to its totals and to its days (market-sharing 3.6, 3.7).
 import { equalBytes } from '../../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../../core/src/errors.js';
 import { MAX_SHARING_PARTS } from '../../../../core/src/limits.js';
-import { countParts } from '../../../../core/src/sharing.js';
+import { countParts, MAX_COVERAGE } from '../../../../core/src/sharing.js';
 import {
   commitInvoice,
   isBlinding,
@@ -23,6 +23,7 @@ import {
   SHARING_INVOICES,
   SHARING_RUNS,
   SHARING_SOURCES,
+  SHARING_WITHHELD,
 } from './tables.js';
 
 type Run = BodyOf<'sharingRun'>;
@@ -50,7 +51,13 @@ export const sharingSources = createSharingRule<'sharingSources'>(({ world }, bo
   return () => world.set(SHARING_SOURCES, { market, run, part }, { hashes });
 });
 
-function checkTotals({ books }: BooksContext, body: Run): ErrorCode | undefined {
+export const sharingWithheld = createSharingRule<'sharingWithheld'>(({ world }, body) => {
+  const { market, run, ...withheld } = body;
+  if (withheld.coverage.some((steps) => steps > MAX_COVERAGE)) return 'PARAM_RANGE';
+  return () => world.set(SHARING_WITHHELD, { market, run }, withheld);
+});
+
+function checkTotals({ books, world }: BooksContext, body: Run): ErrorCode | undefined {
   const { open } = books;
   const { firstDay, lastDay, tariffs } = body;
   if (!/^[A-Za-z][A-Za-z0-9_+/-]*$/.test(body.zone)) return 'BAD_TEXT';
@@ -59,9 +66,13 @@ function checkTotals({ books }: BooksContext, body: Run): ErrorCode | undefined 
   if (open.days !== lastDay - firstDay + 1) return 'OUT_OF_ORDER';
   if (tariffs.some((number, i) => number <= (tariffs[i - 1] ?? 0))) return 'PARAM_RANGE';
   if ((tariffs.at(-1) ?? Number.POSITIVE_INFINITY) > books.tariffs) return 'NOT_FOUND';
-  const { sharedMicroKwh } = open;
-  const isEqual = body.boughtMicroKwh === sharedMicroKwh && body.soldMicroKwh === sharedMicroKwh;
-  return isEqual ? undefined : 'NOT_BALANCED';
+  const { market, run, boughtMicroKwh, soldMicroKwh } = body;
+  const hasWithheld = world.get(SHARING_WITHHELD, { market, run }) !== undefined;
+  const beyondSums = boughtMicroKwh - open.sharedMicroKwh;
+  const fitsSums = hasWithheld ? beyondSums >= 0n : beyondSums === 0n;
+  // A commitment holds values of 64 bits with a sign.
+  const isBalanced = boughtMicroKwh === soldMicroKwh && boughtMicroKwh < 1n << 63n;
+  return isBalanced && fitsSums ? undefined : 'NOT_BALANCED';
 }
 
 /** The parts of the invoices; undefined unless they and the sources are what the run states. */

@@ -1,4 +1,4 @@
-// Kinds 130 to 139 of the state: the books of a `sharing` market (market-sharing 3). All of them
+// Kinds 129 to 139 of the state: the books of a `sharing` market (market-sharing 3). All of them
 // are public, and none names a member or a metering point.
 import {
   list,
@@ -18,6 +18,7 @@ import {
   indexName,
   invoiceEntry,
   RUN_FIELDS,
+  WITHHELD_FIELDS,
 } from '../../../../core/src/sharing.js';
 import { sharingTariff } from '../../../../core/src/sharingTariff.js';
 import { keyIs, keyOf, single, table } from '../../table.js';
@@ -135,6 +136,15 @@ export const SHARING_SOURCES = table({
   about: 'key: market, run, part. Salted hashes of the files that a run was computed from.',
 });
 
+export const SHARING_WITHHELD = table({
+  kind: 129,
+  broughtBy: 10,
+  visibility: 'public',
+  key: keyOf({ market, run: u32 }),
+  value: record('sharing withheld', WITHHELD_FIELDS),
+  about: 'key: market, run. What stands in for the sums of the intervals that a run withholds.',
+});
+
 export const SHARING_RUNS = table({
   kind: 137,
   broughtBy: 6,
@@ -168,4 +178,5 @@ export const SHARING_TABLES = [
   SHARING_RUNS,
   SHARING_WORK,
   CORRECTED_INDEXES,
+  SHARING_WITHHELD,
 ] as const;

@@ -37,13 +37,18 @@ interface Remark {
   readonly member?: number | undefined;
 }
 
-/** The findings about the privacy of sums are explained where others are given access to them. */
+const FINDING_VIEWS: Readonly<Record<string, Remark['view']>> = {
+  exposed: 'settings',
+  finer: undefined,
+  unreconciled: undefined,
+  recomputed: undefined,
+};
+
 function listRemarks({ findings, rows, communityWarnings, defects }: Preview): Remark[] {
   const text = words();
   const ofData = [...new Set(findings.map(({ kind }) => kind))].flatMap((kind): Remark[] => {
-    if (kind === 'exposed' || kind === 'finer') return [];
     const names = findings.filter((one) => one.kind === kind).map(({ name }) => name);
-    const view = kind === 'unreconciled' || kind === 'recomputed' ? undefined : 'data';
+    const view = kind in FINDING_VIEWS ? FINDING_VIEWS[kind] : 'data';
     return [{ text: text.findings[kind], names: [...new Set(names)].filter(Boolean), view }];
   });
   const ofMembers = [...new Set(rows.flatMap(({ warnings }) => warnings))].map((kind): Remark => {
