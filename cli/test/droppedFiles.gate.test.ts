@@ -176,8 +176,6 @@ test('a guess is stored only if it is accepted for that file, and then passes th
   const accept = ['unit', 'direction', 'column'] as const;
   assert.equal(importData(register, [join(path, '..')], { accept }).values.new, 0);
   assert.equal(importData(register, [join(path, '..')], { unit: 'kW' }).values.new, 0);
-  const older = createCommunity(t, { isAsking: false }).register;
-  assert.equal(importData(older, [path], { accept }).refused[0]?.code, 'FILE_FORMAT');
   assert.equal(importData(register, [path], { accept }).values.new, 96);
   assert.deepEqual(
     listSources(register).map((one) => findSourceFault(register, one)),

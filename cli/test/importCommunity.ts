@@ -51,14 +51,8 @@ export function typeLines(t: TestContext, ...lines: string[]): string[] {
   return lines;
 }
 
-/** Each point has both directions and a member of its own. `isAsking` is the default of `setup`. */
-export function createCommunity(
-  t: TestContext,
-  {
-    points = ['P1', 'P2'],
-    nowMs = NOW_MS,
-  }: { points?: string[]; nowMs?: number; isAsking?: boolean } = {},
-) {
+/** Each point has both directions and a member of its own. */
+export function createCommunity(t: TestContext, { points = ['P1', 'P2'], nowMs = NOW_MS } = {}) {
   const folder = createRegisterFolder(t, () => nowMs);
   const { register, write } = folder;
   for (const [i, id] of points.entries()) {

@@ -54,7 +54,7 @@ test('erasure deletes only the profiles that name the member, and lists them', a
 });
 
 test('the layout of an erased profile is questioned until it has a profile again', async (t) => {
-  const { dir, register, write, run, json, sumWh } = createCommunity(t, { isAsking: false });
+  const { dir, register, write, run, json, sumWh } = createCommunity(t);
   const { number } = addMember(register, { name: 'Zora Quenzel' });
   const writeDay = (day: number): string =>
     write(`${day}/P1.csv`, formatExport('Beginn;Verbrauch (kWh)', '1', `${day}.06.2026`));
@@ -70,13 +70,13 @@ test('the layout of an erased profile is questioned until it has a profile again
   assert.deepEqual([left, (await json('import', writeDay(17))).values.new], [[], 4]);
 });
 
-test('without the setting, values from the future are left out with a note', (t) => {
-  const { register, write, sumWh, listFaults } = createCommunity(t, { isAsking: false });
+test('values from the future are questioned, and can be kept', (t) => {
+  const { register, write, sumWh, listFaults } = createCommunity(t);
   const text = `${formatExport('Beginn;Verbrauch (kWh)', '1')}15.07.2026 13:00;2\n`;
   const file = write('P1.csv', text);
-  const { files, refused } = importData(register, [file]);
-  assert.match(files[0]?.notes.join() ?? '', /line 6: P1 has a value for 2026-07.*--future keep/);
-  assert.deepEqual([refused, sumWh('P1')], [[], 4000]);
+  const [question] = importData(register, [file]).questioned[0]?.questions ?? [];
+  assert.match(question?.message ?? '', /line 6: P1 has a value for 2026-07/);
+  assert.equal(sumWh('P1'), 0);
   importData(register, [file], { future: 'keep' });
   assert.deepEqual([sumWh('P1'), listFaults()], [6000, []]);
 });
@@ -122,7 +122,7 @@ test('another reading leaves no billed value without a replacement', async (t) =
 });
 
 test('a withdrawal names the profile behind the file, which is questioned once', async (t) => {
-  const { write, run, json, sumWh, listFaults } = createCommunity(t, { isAsking: false });
+  const { write, run, json, sumWh, listFaults } = createCommunity(t);
   const file = write('P1.csv', formatExport('Beginn;Verbrauch', '2'));
   await json('import', file, '--unit', 'Wh', '--save-profile', 'my portal');
   const { out } = await run('import', '--withdraw', '1');
@@ -185,7 +185,7 @@ test('a saved profile holds the unit and the times that were accepted', async (t
 });
 
 test('--point gives overlapping files to one point only if each is named alone', async (t) => {
-  const { root, register, write, run, json, sumWh } = createCommunity(t, { isAsking: false });
+  const { root, register, write, run, json, sumWh } = createCommunity(t);
   const [titles, folder] = ['Beginn;Verbrauch (kWh)', join(root, 'in')];
   const a = write('in/a.csv', formatExport(titles, '1'));
   const b = write('in/b.csv', formatExport(titles, '3'));
@@ -218,33 +218,32 @@ test('a year that is mistyped into the past is questioned', (t) => {
 
 const EMPTY_FLAT = formatExport('Start;Consumption (kWh)', '0,001');
 
-for (const isAsking of [true, false])
-  test(`equal files for two points are two imports (questions: ${isAsking})`, async (t) => {
-    const points = ['P1', 'P2', 'P3'];
-    const { register, write, sumWh, listFaults } = createCommunity(t, { points, isAsking });
-    const read = (name: string, point?: string) =>
-      importData(register, [write(name, EMPTY_FLAT)], point === undefined ? {} : { point });
-    const listSums = (): number[] => points.map((id) => sumWh(id));
-    read('flat-1.csv', 'P1');
-    assert.equal(read('flat-2.csv').questioned.length, Number(isAsking));
-    const [second] = read('flat-2.csv', 'P2').files;
-    assert.match(second?.notes.join() ?? '', /equals flat-1.csv/);
-    for (const again of [read('flat-1.csv'), read('flat-2.csv'), read('copy.csv', 'P2')])
-      assert.equal(again.values.unchanged, 4);
-    assert.deepEqual([listSums(), listSources(register).length], [[4, 4, 0], 2]);
-    read('flat-2.csv', 'P3');
-    assert.deepEqual(listSums(), [4, 0, 4], 'the same name corrects the point');
-    const watcher = new FolderWatcher(dirname(write('inbox/flat-4.csv', EMPTY_FLAT)));
-    for (let i = 0; i < 2; i++) await watcher.poll(register, { point: 'P2' });
-    assert.deepEqual(listSums(), [4, 4, 4]);
-    withdrawImports(register, [second?.source ?? 0]);
-    eraseMember(register, findMember(register, 1) ?? assert.fail(), true);
-    assert.deepEqual([listSums(), listFaults()], [[0, 4, 0], []]);
-    assert.deepEqual(
-      listSources(register).map(({ isStored }) => isStored),
-      [0, 0, 1],
-    );
-  });
+test('equal files for two points are two imports', async (t) => {
+  const points = ['P1', 'P2', 'P3'];
+  const { register, write, sumWh, listFaults } = createCommunity(t, { points });
+  const read = (name: string, point?: string) =>
+    importData(register, [write(name, EMPTY_FLAT)], point === undefined ? {} : { point });
+  const listSums = (): number[] => points.map((id) => sumWh(id));
+  read('flat-1.csv', 'P1');
+  assert.equal(read('flat-2.csv').questioned.length, 1);
+  const [second] = read('flat-2.csv', 'P2').files;
+  assert.match(second?.notes.join() ?? '', /equals flat-1.csv/);
+  for (const again of [read('flat-1.csv'), read('flat-2.csv'), read('copy.csv', 'P2')])
+    assert.equal(again.values.unchanged, 4);
+  assert.deepEqual([listSums(), listSources(register).length], [[4, 4, 0], 2]);
+  read('flat-2.csv', 'P3');
+  assert.deepEqual(listSums(), [4, 0, 4], 'the same name corrects the point');
+  const watcher = new FolderWatcher(dirname(write('inbox/flat-4.csv', EMPTY_FLAT)));
+  for (let i = 0; i < 2; i++) await watcher.poll(register, { point: 'P2' });
+  assert.deepEqual(listSums(), [4, 4, 4]);
+  withdrawImports(register, [second?.source ?? 0]);
+  eraseMember(register, findMember(register, 1) ?? assert.fail(), true);
+  assert.deepEqual([listSums(), listFaults()], [[0, 4, 0], []]);
+  assert.deepEqual(
+    listSources(register).map(({ isStored }) => isStored),
+    [0, 0, 1],
+  );
+});
 
 test('the console asks whose an equal file is', (t) => {
   const { register, write, sumWh } = createCommunity(t);

@@ -19,7 +19,7 @@ const FACTORY = formatHours('load kWh', (hour) => 3000 + (hour % 2));
 const OPTIONS = { point: 'P1', spread: true };
 const ACCEPTED = { ...OPTIONS, accept: ['jump', 'night'] } as const;
 
-test('a factory is asked about once; the demo and an older community refuse it', (t) => {
+test('a factory is asked about once; the demo refuses it', (t) => {
   const { importText, sumWh, write } = createCommunity(t);
   const [question] = importText(FACTORY, OPTIONS).questioned[0]?.questions ?? [];
   assert.match(question?.message ?? '', /P1 reaches 3,?001 kW/);
@@ -27,8 +27,6 @@ test('a factory is asked about once; the demo and an older community refuse it',
   importText(FACTORY.replaceAll('-01T', '-02T'), OPTIONS);
   assert.equal(sumWh('P1'), 2 * 72_012_000);
   assert.throws(() => readData(write('demo.csv', FACTORY), undefined, {}), /1,?000 kW/);
-  const older = createCommunity(t, { isAsking: false });
-  assert.equal(older.importText(FACTORY, ACCEPTED).refused[0]?.code, 'FILE_FORMAT');
 });
 
 test('readings, a spike, an unknown unit and more than the limit do not pass as a plant', (t) => {

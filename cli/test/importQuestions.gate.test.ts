@@ -56,43 +56,38 @@ test('a clock that is behind may keep values, and a file for today needs no answ
 });
 
 test('file-title-as-point: two households with one layout stay two', async (t) => {
-  for (const isAsking of [true, false]) {
-    const { root, write, run, json, sumWh, listFaults } = createCommunity(t, { isAsking });
-    const titles = 'Datum;Restverbrauch (kWh);Status';
-    const a = write('in/house-a.csv', formatExport(titles, '0,25;L1'));
-    const b = write('in/house-b.csv', formatExport(titles, '0,75;L1'));
-    const { code, out } = await run('import', join(root, 'in'), '--keep-unknown', '--json');
-    const { files, questioned } = JSON.parse(out);
-    assert.deepEqual([code, files, questioned.length], ['CHECK_FAILED', [], 2]);
-    assert.equal(questioned[0].questions[0].kind, 'quantity');
-    await json('import', a, '--point', 'P1', '--yes');
-    await json('import', b, '--point', 'P2', '--yes');
-    assert.equal((await json('import', join(root, 'in'), '--point', 'P1')).values.unchanged, 8);
-    assert.equal((await json('import', b)).values.unchanged, 4);
-    assert.deepEqual([sumWh('P1'), sumWh('P2'), listFaults()], [1000, 3000, []]);
-  }
+  const { root, write, run, json, sumWh, listFaults } = createCommunity(t);
+  const titles = 'Datum;Restverbrauch (kWh);Status';
+  const a = write('in/house-a.csv', formatExport(titles, '0,25;L1'));
+  const b = write('in/house-b.csv', formatExport(titles, '0,75;L1'));
+  const { code, out } = await run('import', join(root, 'in'), '--keep-unknown', '--json');
+  const { files, questioned } = JSON.parse(out);
+  assert.deepEqual([code, files, questioned.length], ['CHECK_FAILED', [], 2]);
+  assert.equal(questioned[0].questions[0].kind, 'quantity');
+  await json('import', a, '--point', 'P1', '--yes');
+  await json('import', b, '--point', 'P2', '--yes');
+  assert.equal((await json('import', join(root, 'in'), '--point', 'P1')).values.unchanged, 8);
+  assert.equal((await json('import', b)).values.unchanged, 4);
+  assert.deepEqual([sumWh('P1'), sumWh('P2'), listFaults()], [1000, 3000, []]);
 });
 
 test('a file that names nobody is assigned, and never replaces a namesake', async (t) => {
-  const { write, run, json, sumWh, listFaults } = createCommunity(t, { isAsking: false });
+  const { write, run, json, sumWh, listFaults } = createCommunity(t);
   const [a = '', b = ''] = ['0,25', '0,75'].map((kwh, i) =>
     write(`${i}/export.csv`, formatExport('Beginn;Verbrauch (kWh)', kwh)),
   );
-  await json('import', a, '--keep-unknown');
+  await json('import', a, '--keep-unknown', '--yes');
   const { code, out } = await run('import', b, '--keep-unknown', '--yes');
   assert.deepEqual([code, sumWh('export')], ['CHECK_FAILED', 1000]);
   assert.match(out, /another file has brought other values.*\n.*--point NUMBER/);
-  await json('import', '--questions', 'on');
   assert.match((await run('import', b)).said, /names no metering point/);
   await json('import', b, '--point', 'P1');
   await json('import', b, '--point', 'P2');
   assert.deepEqual([sumWh('P1'), sumWh('P2'), listFaults()], [0, 3000, []]);
 });
 
-test('a guessed unit stops a file only under the setting', async (t) => {
+test('a guessed unit stops a file', async (t) => {
   const text = formatExport('Beginn;Verbrauch', '250');
-  const old = createCommunity(t, { isAsking: false });
-  assert.match((await old.json('import', old.write('P1.csv', text))).files[0].notes.join(), /unit/);
   const { write, run, json, sumWh } = createCommunity(t);
   const file = write('P1.csv', text);
   const { code, out } = await run('import', file);
@@ -123,7 +118,7 @@ test('a wrong unit is a jump, but a holiday, snow or a new wallbox is not', (t) 
   assert.deepEqual(ask({ ...factory, day: '2026-05-16' }), []);
 });
 
-test('generation at night is asked about once, and is a note without the setting', (t) => {
+test('generation at night is asked about once', (t) => {
   const { register, ask } = createCommunity(t);
   const direction = 'generation';
   assert.deepEqual(ask({ day: '2026-05-01', direction, kwh: (i) => roof(i) + 0.001 }), []);
@@ -139,9 +134,6 @@ test('generation at night is asked about once, and is a note without the setting
   // Release 0.7.0 recorded no answers, so the point's past must do.
   register.run('DELETE FROM night_generation');
   assert.deepEqual(ask({ ...swapped, day: '2026-05-04' }), []);
-  const old = createCommunity(t, { isAsking: false }).importText(formatCurve(swapped));
-  assert.deepEqual([old.values.new, old.questioned], [96, []]);
-  assert.match(old.files[0]?.notes.join() ?? '', /between 23:00 and 03:00/);
 });
 
 test('a faulty number is noted, and questioned if nobody holds it', (t) => {
@@ -154,7 +146,7 @@ test('a faulty number is noted, and questioned if nobody holds it', (t) => {
 });
 
 test('hourly values are spread exactly once the operator has agreed', async (t) => {
-  const { register, write, run, json, listFaults } = createCommunity(t, { isAsking: false });
+  const { register, write, run, json, listFaults } = createCommunity(t);
   const writeHours = (day: string): string =>
     write(
       `${day}.csv`,

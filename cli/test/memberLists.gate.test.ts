@@ -137,14 +137,14 @@ test('lists in GBK and Windows-1252 are read as written', async (t) => {
   );
 });
 
-test('text that is no point number is a warning, which stops where setup says so', async (t) => {
+test('text that is no point number is a warning, which stops the import', async (t) => {
   const { register, load } = createImporter(t);
   const head = 'Name;Zählpunkt;Richtung\nMember 1;folgt;Bezug\n';
   const both = `${head}Member 2;${ONE.slice(0, -2)};Bezug\n`;
   assert.deepEqual((await load(head, '--dry-run')).warnings, []);
   const { warnings, imported } = await load(both);
   assert.match(warnings.join(), /^line 2: "folgt" does not look .*line 3: .* has 31 characters/);
-  assert.equal(imported, true);
+  assert.equal(imported, false);
   writeCommunity(register, { country: 'AT' });
   assert.equal((await load(head)).imported, false);
   assert.equal((await load(head, '--yes')).imported, true);
@@ -156,8 +156,7 @@ test('confirmed columns are remembered for the same titles, and can be changed',
   const text = 'Wer;Ort;Ort;Notiz\nMember 1;Graz;Linz;x\n';
   const refusal = await run('members', 'import', write('list.csv', text));
   assert.match(refusal.message, /--column\): the titles are Wer, Ort, Ort \(2\), Notiz/);
-  await load(text, '--column', 'Wer=name', '--yes');
-  await load(text, '--column', 'Wer=name', '--yes', '--remember', '--dry-run');
+  await load(text, '--column', 'Wer=name', '--yes', '--dry-run');
   assert.deepEqual(listSavedMappings(register), []);
   await load(text, '--column', 'Wer=name', '--yes');
   const next = await load('Notiz;Wer;Ort;Ort\ny;Member 2;Graz;Linz\n');

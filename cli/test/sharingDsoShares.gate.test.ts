@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { z } from 'zod';
 import { defineMeta } from '../../community/src/register/database.js';
+import { readSettings } from '../../community/src/register/settings.js';
 import { listRuns } from '../../community/src/sharing/frozen.js';
 import { formatNotice } from '../../bills/src/sharing/notices.js';
 import {
@@ -54,11 +55,11 @@ for (const key of ['dynamic', 'static', 'priority'])
     assert.deepEqual((await community.close(DAY_2)).differences, []);
   });
 
-test('without the setting, a close reports a difference and goes on', async (t) => {
+test('a difference that is accepted is reported, and the delivered shares can be billed next', async (t) => {
   const community = await start(t, {});
   const { node } = community;
   community.import(...createMetered(DAY_1), ...createRows(DAY_1, 'shared', '10', '6', '4'));
-  const { outcome, differences } = await community.close(DAY_1);
+  const { outcome, differences } = await community.close(DAY_1, { allowDifferences: true });
   assert.deepEqual(
     [outcome, ...differences.map((one) => `${one.billedMicroKwh} ${one.bookedMicroKwh}`)],
     ['closed', '5000000 6000000', '5000000 4000000'],
@@ -70,7 +71,17 @@ test('without the setting, a close reports a difference and goes on', async (t) 
   );
   await node.json('sharing', 'init', '--key', 'as-delivered', '--fallback-key', 'dynamic');
   assert.equal(listAmounts(await community.close(DAY_2))[1], 'M2 invoice 120');
-  assert.equal(await node.refused('sharing', 'init', '--on-difference', 'maybe'), 'USAGE');
+});
+
+test('sharing init bills the delivered shares, corrects closed days and rounds', async (t) => {
+  const { node, register } = await start(t, {});
+  register.run("DELETE FROM meta WHERE name = 'settings'");
+  await node.json('sharing', 'init', '--zone', 'Europe/Vienna');
+  const { key, fallbackKey, closedDays, roundsFromDay } = readSettings(register);
+  assert.deepEqual(
+    [key, fallbackKey, closedDays, roundsFromDay],
+    ['as-delivered', 'dynamic', 'correct', 0],
+  );
 });
 
 test('the fallback key bills until shares arrive, and they correct a closed day', async (t) => {

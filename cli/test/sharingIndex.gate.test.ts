@@ -34,7 +34,7 @@ async function start(t: TestContext, more: { readonly format?: number } = {}) {
   return { community, node: community.node, index, key };
 }
 
-test('a preview publishes nothing, and doubts stop it only under the setting', async (t) => {
+test('a preview publishes nothing, and doubts stop it', async (t) => {
   const { node, index } = await start(t);
   const prices = ['market', 'prices', '--dir', node.dir];
   assert.match((await runCommand([market], prices)).out, /CHF per shared kWh.* 1 x spot \+ 0 /s);
@@ -56,9 +56,9 @@ test('a preview publishes nothing, and doubts stop it only under the setting', a
     ['Preis (EPEX CHF/MWh)', '85'],
   ] as const;
   for (const [i, [title, price]] of doubtful.entries()) {
-    const warned = await node.json(...index(title, [price], `warned-${i}`));
+    const warned = await node.json(...index(title, [price], `warned-${i}`), '--dry-run');
     const { doubts } = warned.preview as { doubts: string[] };
-    assert.deepEqual([warned.published, doubts.length], [24, 1], title);
+    assert.deepEqual([warned.published, doubts.length], [0, 1], title);
   }
   for (const [title, price] of doubtful)
     assert.equal(await node.refused(...index(title, [price], 'stopped'), '--yes'), 'CHECK_FAILED');
@@ -106,7 +106,6 @@ test('market-sharing 3.3a: open days are corrected, and closed ones are not', as
   assert.deepEqual((await community.audit()).faults, []);
 
   // The way that the note names for closed days.
-  await node.json('sharing', 'init', '--closed-days', 'correct');
   await node.json(...index('Rp/kWh', ['30', '30'], 'spot-2'));
   await node.json('sharing', 'tariff', community.write(createTariff('spot-2'), 'toml'), ...key);
   community.import(...['roofG', 'flatC'].map((point) => ({ day: '2025-03-03', point, kwh: {} })));

@@ -123,11 +123,11 @@ test('an entry has the member number, the labels of fields and amounts in money'
   assert.equal(await formatEntry('bank_settle', '2026-1, writeOff, 5'), 'Write off 0.05 on 2026-1');
 });
 
-test('a change of switches says which were turned on, and which off', async () => {
-  const params = { months: 3, netsDocuments: false, delaysErasure: true } as const;
+test('a change of billing says whether netting was turned on or off', async () => {
+  const params = { months: 3, netsDocuments: false } as const;
   assert.match(
     await formatEntry('billing_setSchedule', ROUTES.billing_setSchedule.describe?.(params) ?? ''),
-    /^Change billing: [\w ]+; Net invoices [^;]+ \(off\); Stop before an early erasure \(on\)$/,
+    /^Change billing: [\w ]+; Net invoices [^;]+ \(off\)$/,
   );
   // Release 0.9.0 stored only the names.
   assert.match(await formatEntry('billing_setSchedule', 'asksBeforeImport'), /: [\w ]+$/);

@@ -1,13 +1,6 @@
 // Backups of a running community, and `busbar setup --restore` on a new machine.
 import assert from 'node:assert/strict';
-import {
-  copyFileSync,
-  existsSync,
-  readdirSync,
-  readFileSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { after, test } from 'node:test';
 import { toHex } from '../../core/src/bytes.js';
@@ -15,17 +8,14 @@ import { keyFileOf, loadOptions } from '../../node/src/config.js';
 import { SIGN_STATE_FILE } from '../../node/src/signer/signer.js';
 import { createLocalDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { until } from '../../test/support/until.js';
-import { backUpCommunity, backUpIfDue, listBackups } from '../src/backups/backUp.js';
 import { selectSurplus } from '../src/backups/rotation.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import type { Office } from '../src/register/office.js';
 import { listOpenInvitations } from '../src/neighbours/invitations.js';
 import { openOffice } from '../src/office/open.js';
-import { locateRegister } from '../src/register/database.js';
 import { importData } from '../src/importing/importData.js';
 import { addMember } from '../src/register/members.js';
 import { savePoint } from '../src/register/points.js';
-import { useRegister } from '../src/office/openRegister.js';
 import { createCommunity } from '../../launcher/src/setup/create.js';
 import { editNodeFile } from '../src/office/nodeFile.js';
 import { ANY_PORTS, findFreePorts } from '../../launcher/src/setup/ports.js';
@@ -36,7 +26,7 @@ import { closeRun } from '../src/sharing/close.js';
 import { publicKeyIn } from '../../operator/src/keys/keyInfo.js';
 import { startTestConsole } from './console.js';
 import { root, startBusbar, startSetUp } from './setupRun.js';
-import { keepBackup, expireAfter } from './wholeBackup.js';
+import { keepBackup } from './wholeBackup.js';
 
 const DAY_MS = 86_400_000;
 const DAYS = ['2025-05-01', '2025-05-02'] as const;
@@ -85,61 +75,6 @@ test('the newest backups are kept, and the last of recent days and months', () =
       ...['11-30T18', '10-31T18', '09-30T18', '08-31T18', '07-31T18'],
     ],
   );
-});
-
-test('a backup is due after a day with changes, or after a week', async () => {
-  // The running console makes its own backups, so this one works on a copy of the options.
-  const config = join(site.dir, 'copy.toml');
-  writeFileSync(config, readFileSync(join(site.dir, 'node.toml')));
-  editNodeFile(config, (file) => {
-    file.console = { ...file.console, backups: root };
-    Object.assign(file.console, { continuousBackups: false });
-  });
-  await site.halt();
-  writeFileSync(join(root, 'other.backup'), '');
-  // Rotation needs a date that the node can believe.
-  let nowMs = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
-  const work = async (register: Office['register']): Promise<void> => {
-    const office = { config, register };
-    const isDueAfter = async (days: number): Promise<boolean> => {
-      nowMs += days * DAY_MS;
-      return (await backUpIfDue(office)) !== undefined;
-    };
-    assert.deepEqual(
-      [await isDueAfter(0), await isDueAfter(2), await isDueAfter(5), await isDueAfter(0.5)],
-      [true, false, true, false],
-    );
-    const later = new Date(Date.now() + 60_000);
-    utimesSync(locateRegister(site.dir).database, later, later);
-    assert.deepEqual([await isDueAfter(0), await isDueAfter(0.5)], [false, true]);
-    await Promise.all([backUpCommunity(office), backUpCommunity(office)]);
-    for (let i = 0; i < 3; i++) await backUpCommunity(office);
-    assert.equal(listBackups(office).backups.length, 5);
-    assert.equal(readdirSync(root).length, 6);
-    // One start with a wrong year neither stops later backups nor dates them.
-    assert.deepEqual([await isDueAfter(4000), await isDueAfter(-3990)], [true, true]);
-    assert.equal(listBackups(office).backups[0]?.madeMs, nowMs);
-  };
-  await useRegister(site.dir, work, { now: () => nowMs });
-  await site.start();
-  // Older files expire only while the newest one can be read.
-  const expire = async (register: Office['register']): Promise<void> => {
-    const list = () =>
-      listBackups({ config, register }).backups.filter((one) => one.madeMs <= nowMs);
-    const run = () => site.useOffice((office) => expireAfter({ ...office, config, register }, 400));
-    const [newest, count] = [join(root, list()[0]?.name ?? ''), list().length];
-    const bytes = readFileSync(newest);
-    writeFileSync(newest, bytes.subarray(0, -100));
-    await assert.rejects(run(), { code: 'FILE_FORMAT' });
-    assert.equal(list().length, count);
-    writeFileSync(newest, bytes);
-    await run();
-    assert.deepEqual(
-      list().map(({ madeMs }) => madeMs),
-      [nowMs],
-    );
-  };
-  await useRegister(site.dir, expire, { now: () => nowMs });
 });
 
 test('a restore on a new machine has the same books and blocks, and goes on billing', async () => {

@@ -15,7 +15,7 @@ import { BankAccount, createIban } from './bankAccount.js';
 import { findRepeats } from '../src/bank/pairRepeats.js';
 import { createTransaction } from '../../formats/src/bank/transaction.js';
 
-function openBooks(t: TestContext, _: boolean) {
+function openBooks(t: TestContext) {
   const books = new BankAccount(t);
   const { register, homes } = books;
   return {
@@ -27,20 +27,20 @@ function openBooks(t: TestContext, _: boolean) {
   };
 }
 
-test('public-bank-words: no word drops a payment or turns its sign, without a mapping', (t) => {
-  const { books, register } = openBooks(t, false);
+test('public-bank-words: no word drops a payment or turns its sign', (t) => {
+  const { books, register } = openBooks(t);
   const { reference } = books.bill(1, 3100n, { mandate: '' });
   const rows = `02.06.2025;Stornegger ${reference} nicht angegeben;31,00\n03.06.2025;Pending;1,00`;
-  assert.deepEqual(books.readFile(`Buchungstag;Buchungstext;Betrag\n${rows}`), {
+  assert.deepEqual(books.readFile(`Buchungstag;Buchungstext;Betrag\n${rows}`, {}), {
     booked: 1,
     unmatched: 1,
   });
-  books.readFile('Buchungstag;Verwendungszweck;Betrag\n04.06.2025;Auszahlung;500,00');
+  books.readFile('Buchungstag;Verwendungszweck;Betrag\n04.06.2025;Auszahlung;500,00', {});
   assert.equal(readBalance(register, 'bank:1'), 53_200n);
 });
 
 test('console-list-booked-as-money: open invoices are not payments', (t) => {
-  const { books, previewLast } = openBooks(t, false);
+  const { books, previewLast } = openBooks(t);
   books.bill(1, 100n);
   const list = 'Rechnungsnummer;Mitglied;Betrag;Datum\nRE117;Member 1;35,00;31.12.2024';
   assert.throws(() => books.readFile(list), /list of opening balances/);
@@ -49,7 +49,7 @@ test('console-list-booked-as-money: open invoices are not payments', (t) => {
 
 for (const header of ['Date,Amount\n', ''])
   test(`a mapping is confirmed once, and goes with its files (titles: ${header !== ''})`, (t) => {
-    const { books, register, previewLast, withdrawLast } = openBooks(t, true);
+    const { books, register, previewLast, withdrawLast } = openBooks(t);
     const [first, second] = [`${header}03/20/2025,7.00`, `${header}04/05/2025,8.00`];
     assert.throws(() => books.readFile(first), /no known layout/);
     const { table, result } = previewLast();
@@ -64,7 +64,7 @@ for (const header of ['Date,Amount\n', ''])
   });
 
 test('a row that was left out is booked once its status is explained', (t) => {
-  const { books } = openBooks(t, true);
+  const { books } = openBooks(t);
   const file = 'Date,Amount,Status\n2025-05-06,1,Booked\n2025-05-06,2,Done';
   assert.deepEqual(books.readFile(file, {}), { unmatched: 1, unclear: 1 });
   assert.deepEqual(books.readFile(file, { booked: ['Booked', 'Done'] }), {
@@ -74,7 +74,7 @@ test('a row that was left out is booked once its status is explained', (t) => {
 });
 
 test('a withdrawn payout holds the next file, and counts once on each day when it is back', (t) => {
-  const { books, register, withdrawLast } = openBooks(t, true);
+  const { books, register, withdrawLast } = openBooks(t);
   const [named, other] = [books.bill(1, -1000n), books.bill(2, -2000n)];
   const entries = [{ amount: '-10', text: named.reference }, { amount: '-15' }];
   books.read(entries);
@@ -95,28 +95,24 @@ test('a withdrawn payout holds the next file, and counts once on each day when i
   }
 });
 
-for (const asks of [true, false])
-  test(`a row that fits two payments, or only a name, is a question (asks: ${asks})`, (t) => {
-    const { books, register } = openBooks(t, asks);
-    const iban = createIban(7);
-    books.read(
-      [
-        { amount: '10', iban, text: 'Flat' },
-        { amount: '10', iban, text: 'Shop' },
-        { amount: '5', name: 'Club', text: 'Gift' },
-      ],
-      '054',
-    );
-    books.readFile(`Date;Amount;Name;Payer IBAN\n2025-05-19;10;;${iban}\n2025-05-19;5;Club;`, {});
-    assert.equal(
-      listUnmatched(register).filter(({ reason }) => reason === 'repeat').length,
-      asks ? 2 : 0,
-    );
-  });
+test('a row that fits two payments, or only a name, is a question', (t) => {
+  const { books, register } = openBooks(t);
+  const iban = createIban(7);
+  books.read(
+    [
+      { amount: '10', iban, text: 'Flat' },
+      { amount: '10', iban, text: 'Shop' },
+      { amount: '5', name: 'Club', text: 'Gift' },
+    ],
+    '054',
+  );
+  books.readFile(`Date;Amount;Name;Payer IBAN\n2025-05-19;10;;${iban}\n2025-05-19;5;Club;`, {});
+  assert.equal(listUnmatched(register).filter(({ reason }) => reason === 'repeat').length, 2);
+});
 
 for (const dateOrder of ['dmy', 'mdy'] as const)
   test(`a split payment that is withdrawn and read as ${dateOrder} holds all its members`, (t) => {
-    const { books, register, withdrawLast } = openBooks(t, true);
+    const { books, register, withdrawLast } = openBooks(t);
     const members = [books.bill(1, 1000n).member.id, books.bill(2, 2000n).member.id];
     const file = 'Date;Amount\n06/05/2025;30';
     const split = (): number[] =>
@@ -135,7 +131,7 @@ for (const dateOrder of ['dmy', 'mdy'] as const)
   });
 
 test('a withdrawn payment is awaited while a new mapping leaves it out', (t) => {
-  const { books, register, withdrawLast } = openBooks(t, true);
+  const { books, register, withdrawLast } = openBooks(t);
   const { reference } = books.bill(1, 1000n);
   const file = `Date;Amount;Purpose\n2025-05-06;10;${reference}\n2025-05-07;10;Gift`;
   books.readFile(file, {});
@@ -147,7 +143,7 @@ test('a withdrawn payment is awaited while a new mapping leaves it out', (t) => 
 });
 
 test("a payer's word does not make a receipt a return", (t) => {
-  const { books } = openBooks(t, true);
+  const { books } = openBooks(t);
   const { number, reference } = books.bill(1, 3100n, { mandate: '' });
   const file = `Buchungstag;Buchungstext;Betrag\n02.06.2025;Storno ${number} ${reference};31,00`;
   assert.deepEqual(books.readFile(file, {}), { booked: 1 });

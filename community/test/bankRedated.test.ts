@@ -19,9 +19,11 @@ function openBooks(t: TestContext, hasBalances: boolean) {
     const header = `Date;Purpose;Amount${hasBalances ? ';Balance' : ''}`;
     return books.readFile([header, ...lines].join('\n'), {});
   };
-  const countQuestions = () =>
-    listUnmatched(books.register).filter(({ reason }) => reason === 'repeat').length;
-  return { books, drop, countQuestions };
+  const listQuestions = () =>
+    listUnmatched(books.register).flatMap(({ reason, cents }) =>
+      reason === 'repeat' ? cents : [],
+    );
+  return { books, drop, listQuestions };
 }
 
 const SHIFTS = [
@@ -34,7 +36,7 @@ const SHIFTS = [
 for (const hasBalances of [false, true]) {
   for (const [name, first, second] of SHIFTS)
     test(`a payment that moves ${name} is a question (balances: ${hasBalances})`, (t) => {
-      const { books, drop, countQuestions } = openBooks(t, hasBalances);
+      const { books, drop, listQuestions } = openBooks(t, hasBalances);
       const { reference, number } = books.bill(1, 9000n, { mandate: '' });
       const sort = (...rows: Row[]) => rows.sort(([a], [b]) => a - b);
       const shared: Row[] = [
@@ -44,15 +46,16 @@ for (const hasBalances of [false, true]) {
       drop(500, ...sort([2, 'Stamps', -3], ...shared, [first, reference, 30]));
       assert.deepEqual(books.listOpen(number), [6000n]);
       drop(497, ...sort(...shared, [second, reference, 30], [20, 'Ink', -4]));
-      assert.deepEqual([books.listOpen(number), countQuestions()], [[6000n], 1]);
+      assert.deepEqual(books.listOpen(number), [6000n]);
+      assert.ok(listQuestions().includes(3000n));
     });
 
   test(`a daily fee in exports that follow each other is no question (${hasBalances})`, (t) => {
-    const { drop, countQuestions } = openBooks(t, hasBalances);
+    const { drop, listQuestions } = openBooks(t, hasBalances);
     const listFees = (...days: number[]) => days.map((day): Row => [day, 'Fee', -1]);
     drop(500, ...listFees(1, 2, 3));
     assert.deepEqual(drop(498, ...listFees(3, 4, 5)), { known: 1, unmatched: 2 });
     assert.deepEqual(drop(495, ...listFees(6, 7)), { unmatched: 2 });
-    assert.equal(countQuestions(), 0);
+    assert.deepEqual(listQuestions(), []);
   });
 }

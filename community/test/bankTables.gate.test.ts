@@ -15,16 +15,13 @@ import { BankAccount, createIban } from './bankAccount.js';
 import { MockBank } from './mockBank.js';
 import { COMMUNITY } from './printables.js';
 
-function openBooks(t: TestContext, checksTables = true) {
+function openBooks(t: TestContext) {
   const books = new BankAccount(t);
   const { register } = books;
-  const turn = (_: boolean): void => undefined;
-  turn(checksTables);
   const readBalance = (): AccountBalance => listAccountBalances(register)[0] ?? assert.fail();
   return {
     books,
     register,
-    turn,
     readBalance,
     drop: (...rows: string[]) =>
       books.readFile(`Date;Purpose;Amount;Balance\n${rows.join('\n')}`, {}),
@@ -60,10 +57,14 @@ test('treasurer-csv-gap: a skipped table is named, and closes its gap when it co
 });
 
 test('tables that were read without their balances leave no gap', (t) => {
-  const { drop, describe, turn } = openBooks(t, false);
-  drop(...FIRST, '2025-05-15;Gift;4.00;498.50', THIRD[0] ?? '');
+  const { books, drop, describe } = openBooks(t);
+  // As an earlier release has stored them.
+  const rows = [...FIRST, '2025-05-15;Gift;4.00;498.50', THIRD[0] ?? ''];
+  books.readFile(
+    ['Date;Purpose;Amount', ...rows.map((row) => row.replace(/;[^;]*$/, ''))].join('\n'),
+    {},
+  );
   assert.equal(describe(), '-600 [] 0');
-  turn(true);
   drop('2025-06-04;Stamp;-0.50;493.50', '2025-06-05;Postage;-0.50;493.00');
   assert.equal(describe(), '49300 [] 0');
   assert.deepEqual(drop(...FIRST), { known: 2 });

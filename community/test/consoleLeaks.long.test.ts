@@ -153,8 +153,7 @@ test('only the listed actions work without the password', () => {
     assert.ok(asks('members_save', { ...form, details: { [field]: '' } }), field);
   for (const points of [{ points: [{}] }, { removed: [1] }])
     assert.ok(asks('members_save', { ...form, ...points }));
-  for (const hasSafeguards of [true, false, undefined])
-    assert.equal(asks('billing_setSchedule', { hasSafeguards }), hasSafeguards === false);
+  assert.ok(asks('billing_setSchedule', { netsDocuments: true }));
   assert.ok(asks('members_importList', { mayChangePayment: true }));
   assert.ok(asks('bank_file_create', { kind: 'payout' }));
   for (const span of [{ month: '' }, { to: '' }]) assert.ok(asks('billing_close', span));

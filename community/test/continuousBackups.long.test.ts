@@ -32,6 +32,7 @@ import { computeStamp } from '../src/backups/stamp.js';
 import { eraseMember } from '../src/office/erase.js';
 import { formatLocalUrl } from '../src/office/open.js';
 import { useRegister } from '../src/office/openRegister.js';
+import { readRecoveryCode } from '../src/recovery/code.js';
 import { addMember, listMembers } from '../src/register/members.js';
 import { finishRestore, restoreCommunity } from '../../launcher/src/setup/restore.js';
 import { startTestConsole, TestConsole } from './console.js';
@@ -43,7 +44,7 @@ import { formatStamp } from '../src/backups/rotation.js';
 
 const usb = join(root, 'usb');
 let site = await startTestConsole({ market: 'call', consensus: { minBlockMs: 50 } });
-await site.moveBackups(usb);
+const keys = readRecoveryCode(await site.moveBackups(usb));
 const original = site;
 after(async () => {
   await site.halt('SIGKILL');
@@ -82,7 +83,7 @@ async function inspect(source: string) {
   rmSync(dir, { recursive: true, force: true });
   let recovered: Recovered | undefined;
   await restoreBackup(
-    source,
+    { file: source, keys },
     dir,
     async () => undefined,
     (folder, found) => {
@@ -134,7 +135,7 @@ test('a payout list waits for the backup, and a restore does not give the money 
   appendFileSync((await listSegments(chain)).at(-1)?.path ?? '', Buffer.from([0, 0, 1, 0, 7, 7]));
   const dir = join(root, 'restored');
   renameSync(usb, `${usb}.away`);
-  await restoreCommunity(copy, dir);
+  await restoreCommunity(copy, dir, { keys });
   renameSync(`${usb}.away`, usb);
   await finishRestore(dir, true, { homesMs: 0 });
   site = new TestConsole(dir, formatLocalUrl(loadOptions(dir)));

@@ -28,7 +28,7 @@ after(() => site.stop());
 const findClaim = (dir = site.dir) => updateClaim(join(dir, 'node.toml'));
 const addMember = (name: string) => site.call('members_save', { details: { name } });
 const REFUSED = { code: 'NOT_ALLOWED' };
-let [code, firstPoint] = ['', ''];
+let code = '';
 
 async function readNames(source: string, given?: string) {
   const dir = join(root, 'unpacked');
@@ -55,14 +55,19 @@ test('encryption begins once the code is typed back, and covers earlier points',
   await site.call('mail_setSettings', { ...MAIL, password: 'secret', from: 'office@example.org' });
   await assert.rejects(site.call('backups_setFolder', { folder: usb }), { code: 'USAGE' });
   mkdirSync(usb);
-  firstPoint = join(usb, (await site.call('backups_setFolder', { folder: usb })).name);
+  await assert.rejects(site.call('backups_setFolder', { folder: usb }), { code: 'NOT_READY' });
+  const { name } = await site.call('backups_create', {});
+  const own = join(site.dir, 'backups');
   const replaced = await site.call('recovery_newCode', {});
   ({ code } = await site.call('recovery_newCode', {}));
   await assert.rejects(site.call('backups_setEncryption', replaced), REFUSED);
   await assert.rejects(site.call('backups_download', {}), { code: 'NOT_READY' });
-  assert.deepEqual(await readNames(usb), ['Member 1']);
+  assert.deepEqual([readdirSync(usb), await readNames(own)], [[], ['Member 1']]);
   assert.equal(await readRestoredPassword(), '', 'an unencrypted backup has no password');
   await site.call('backups_setEncryption', { code });
+  await assert.rejects(readNames(join(own, name)), REFUSED);
+  assert.deepEqual(await readNames(join(own, name), code), ['Member 1']);
+  await site.call('backups_setFolder', { folder: usb });
   const chunks = join(findClaim().repository, 'chunks');
   const names = readdirSync(chunks, { recursive: true, encoding: 'utf8' });
   const stored = names.filter((name) => basename(name).length === 64);
@@ -70,7 +75,6 @@ test('encryption begins once the code is typed back, and covers earlier points',
   for (const name of stored) assert.ok(isEncrypted(readFileSync(join(chunks, name))), name);
   await assert.rejects(readNames(usb), REFUSED);
   await assert.rejects(readNames(usb, replaced.code), REFUSED);
-  assert.deepEqual(await readNames(firstPoint, code), ['Member 1']);
   await readNames(usb, code);
   assert.equal(await readRestoredPassword(), 'secret');
   await assert.rejects(site.call('recovery_turnOff', {}), { code: 'CONFLICT' });

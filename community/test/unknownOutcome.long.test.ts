@@ -50,7 +50,10 @@ const throughProxy = () => ({
 before(async () => {
   const place = ['--name', 'Test', '--country', 'AT', '--port', '0', '--host', '127.0.0.1'];
   const market = ['--market', 'reputation', '--feed-in', '0.08', '--retail', '0.30'];
-  node = await startSetUp([...place, ...market, '--backups', join(home, 'backups')], home);
+  const first = await startSetUp([...place, ...market], home);
+  await first.stop('SIGTERM');
+  const code = `${first.report.recoveryCode}`;
+  node = await startSetUp(['--backups', join(home, 'backups'), '--recovery-code', code], home);
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
 });
 after(async () => {

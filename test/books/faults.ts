@@ -88,11 +88,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     /followsSettings \? \{ ...old, ...settings \} : old/,
     'old',
   ],
-  'wrong-price-stays': [
-    '../../launcher/src/setup/create',
-    /closedDays: 'correct'/,
-    "closedDays: 'keep'",
-  ],
+  'wrong-price-stays': ['register/settings', /closedDays: 'correct'/, "closedDays: 'keep'"],
   'arrears-hidden': ['prepaid/balances', /arrearsCents: -sumOf/, 'arrearsCents: 0n * sumOf'],
   'vat-without-day': ['register/memberFacts', /findRow\('vat', day\)\?.value \?\? /, ''],
 };

@@ -190,13 +190,18 @@ export const RARE_STEPS: Record<string, Step> = {
     await site.call('tokens_create', { name, scopes: ['read'], days: 30 });
     await site.call('tokens_revoke', { name });
     await site.call('backups_disks', {});
-    await site.call('backups_setFolder', { folder: dirname(site.register.dir) });
     await site.call('backups_setEncryption', await site.call('recovery_newCode', {}));
+    await site.call('backups_setFolder', { folder: dirname(site.register.dir) });
+    await site.call('settings_previewTasks', {});
+    await site.call('settings_confirmTasks', {});
+    assert.deepEqual(
+      (await site.call('settings_missing', {})).tasks.filter(({ action }) => action === 'confirm'),
+      [],
+    );
+    await assert.rejects(site.call('recovery_turnOff', {}), { code: 'CONFLICT' });
     const plain = [
       'settings_withdrawInvitations',
       'backups_download',
-      'backups_setEncryption',
-      'recovery_turnOff',
       'restore_dismiss',
       'bank_hold_lift',
       'backups_create',

@@ -1,16 +1,18 @@
 // A sharing community that can lose its machine, and the treasurer's paper record of all entries.
 import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { updateClaim } from '../../community/src/backups/claim.js';
 import { saveContinuous } from '../../community/src/backups/continuous.js';
 import { setBackupFolder } from '../../community/src/backups/folder.js';
 import type { ParamsOf, RouteName } from '../../community/src/console/routeTable.js';
 import { listDocuments } from '../../community/src/invoices/documents.js';
-import { readRecoveryCode } from '../../community/src/recovery/code.js';
+import { createRecoveryCode, readRecoveryCode } from '../../community/src/recovery/code.js';
 import { updateCopy } from '../../community/src/recovery/update.js';
 import { defineMeta } from '../../community/src/register/database.js';
+import { useRegister } from '../../community/src/office/openRegister.js';
+import { startEncrypting } from '../../community/src/recovery/encryption.js';
 import { readOrders } from '../../community/test/mockBank.js';
 import { finishRestore, restoreCommunity } from '../../launcher/src/setup/restore.js';
 import { fetchCopy, isWorthTaking, takeCopy } from '../../launcher/src/setup/takeCopy.js';
@@ -60,8 +62,13 @@ export class RestorableSite extends Site {
   static async start(): Promise<RestorableSite> {
     const root = mkdtempSync(join(tmpdir(), 'busbar-books-'));
     const config = await createSharing(root);
+    const code = await useRegister(dirname(config), async (register) => {
+      const made = createRecoveryCode(register);
+      await startEncrypting({ config, register }, made);
+      return made;
+    });
     setBackupFolder(config, join(root, 'usb'));
-    return new RestorableSite(root, await startCommunity(config));
+    return Object.assign(new RestorableSite(root, await startCommunity(config)), { code });
   }
 
   private constructor(root: string, running: Running) {

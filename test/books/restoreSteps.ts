@@ -35,7 +35,6 @@ export function handOut({ site }: RestoreBooks): void {
 }
 
 export async function prepareRestores({ site }: RestoreBooks, random: Random): Promise<void> {
-  site.code = (await site.call('recovery_newCode', {})).code;
   if (random.chance(0.5)) await site.call('billing_setSchedule', { numberPattern: 'R{YY}-{NNNN}' });
   await site.keepCopy(false);
 }
@@ -244,9 +243,7 @@ export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
   reissueRun,
   addLastingFee: (books, random) => saveFee(books, drawFee(books, random)),
   async keepCopy({ site }, random) {
-    const isDownload = random.chance(0.3);
-    if (isDownload) await site.call('backups_setEncryption', { code: site.code });
-    await site.keepCopy(isDownload);
+    await site.keepCopy(random.chance(0.3));
   },
   async issueWithoutDisk(books, random) {
     const { site } = books;
@@ -259,7 +256,6 @@ export const RESTORE_STEPS: Record<string, Step<RestoreBooks>> = {
   /** The bank books each file as one sum, and the restored download is from before the run. */
   async loseBankFiles(books, random) {
     const { site, model } = books;
-    await site.call('backups_setEncryption', { code: site.code });
     await site.keepCopy(true);
     const readWarning = async () => [
       (await site.call('backups_list', {})).offsite?.kind,

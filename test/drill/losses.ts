@@ -93,8 +93,16 @@ export class Losses {
       }
     }
     const newDisk = source === 'an older file' ? ['--backups', backups] : [];
+    const code = ['--recovery-code', this.#site.recoveryCode];
     try {
-      return await centre.setUp('setup', '--restore', path, '--old-machine-off', ...newDisk);
+      return await centre.setUp(
+        'setup',
+        '--restore',
+        path,
+        '--old-machine-off',
+        ...code,
+        ...newDisk,
+      );
     } catch (error) {
       if (!this.losesBlocks(source) || !String(error).includes('--accept-loss')) throw error;
       return centre.setUp('setup', '--accept-loss', ...newDisk);

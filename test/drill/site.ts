@@ -47,10 +47,11 @@ export class Site {
 
   async found(market: readonly string[]): Promise<void> {
     const answers = ['--name', 'Drill', '--country', 'AT', '--zone', 'UTC', '--language', 'en'];
-    const flags = [...answers, ...market, ...LOCAL, '--backups', this.backups];
+    const flags = [...answers, ...market, ...LOCAL];
     const report = await this.centre.setUp<SetUpReport>('setup', ...flags);
     this.recoveryCode = report.recoveryCode ?? assert.fail('setup shows no recovery code');
     await this.openConsole(report);
+    await this.console.call('backups_setFolder', { folder: this.backups, code: this.recoveryCode });
   }
 
   async openConsole({ console: link, isSignUp }: SetUpReport): Promise<void> {

@@ -119,7 +119,7 @@ export async function restoreDamagedStore(centre: Computer): Promise<void> {
 export async function loseBackupDisk(centre: Computer): Promise<void> {
   const [disk, next] = [join(centre.home, 'disk'), join(centre.home, 'next-disk')];
   for (const folder of [disk, next]) mkdirSync(folder);
-  await centre.site.call('backups_setFolder', { folder: disk });
+  await centre.site.moveBackups(disk);
   renameSync(disk, `${disk}-unplugged`);
   await assert.rejects(centre.site.call('backups_create', {}), /under Settings, Backups/);
   await centre.site.call('backups_setFolder', { folder: next });

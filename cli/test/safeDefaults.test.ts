@@ -1,0 +1,54 @@
+// Safeguards that hold without any setting, also in a register that `setup` has not made.
+import assert from 'node:assert/strict';
+import { cpSync, existsSync } from 'node:fs';
+import { test } from 'node:test';
+import { parseDay } from '../../bills/src/sharing/calendar.js';
+import { ROUTES } from '../../community/src/console/routeTable.js';
+import { addMember, listMembers } from '../../community/src/register/members.js';
+import { savePoint } from '../../community/src/register/points.js';
+import { createDay, startCommunity } from '../../community/test/billedCommunity.js';
+import { DAY_MS } from '../../core/src/time.js';
+import { createRegisterFolder, searchFiles } from './registerFolder.js';
+
+test('a wrong date deletes no former member, although no option limits the clock', (t) => {
+  let nowMs = Date.parse('2026-05-01');
+  const { register } = createRegisterFolder(t, () => nowMs);
+  register.transact(() => {
+    const member = addMember(register, { name: 'Member 1' }).id;
+    const lastDay = parseDay('2026-04-30');
+    savePoint(register, { id: 'P1', direction: 'consumption', member, lastDay });
+  });
+  const countAfter = (days: number): number => {
+    nowMs += days * DAY_MS;
+    register.transact(() => undefined);
+    return listMembers(register).length;
+  };
+  assert.deepEqual([countAfter(7300), countAfter(-7300)], [1, 1]);
+  // The same date, reached in steps that are believed.
+  for (let step = 0; step < 182; step++) countAfter(40);
+  assert.equal(countAfter(20), 0);
+});
+
+test('an erasure names the folders that were set aside, and deletes them on request', async (t) => {
+  const { dir, root, register, run, json } = createRegisterFolder(t);
+  const [first, second] = ['Zora Quenzel', 'Yann Pirol'].map(
+    (name) => register.transact(() => addMember(register, { name })).number,
+  );
+  const aside = `${dir}.set-aside-1`;
+  cpSync(dir, aside, { recursive: true });
+  assert.ok((await run('members', 'erase', `${first}`, '--yes')).out.includes(aside));
+  assert.notDeepEqual(searchFiles(root, 'Quenzel'), []);
+  await json('members', 'erase', `${second}`, '--yes', '--delete-set-aside');
+  assert.deepEqual([existsSync(aside), searchFiles(root, 'Pirol')], [false, []]);
+});
+
+test("a script's debit file leaves out an invoice that was never sent", async (t) => {
+  const { community, office, edit } = await startCommunity(t, { currency: 'EUR' });
+  edit(2, { iban: 'AT483200000012345864', mandate: 'M-2', mandateDate: '2025-01-01' });
+  community.import(...createDay('2025-04-01'));
+  await community.close('2025-04-01');
+  const { params, run } = ROUTES.bank_plan;
+  const plan = await run({ ...office, isScript: true } as never, params.parse({ kind: 'debit' }));
+  assert.equal(plan.count, 0);
+  assert.match(JSON.stringify(plan.leftOut.map(({ hindrance }) => hindrance)), /unsent/);
+});
