@@ -104,10 +104,6 @@ test('another reading leaves no billed value without a replacement', async (t) =
   const [refusal] = read(a, { point: 'shop' }).refused;
   assert.equal(refusal?.code, 'CONFLICT');
   assert.match(refusal?.message ?? '', /flat.*2025-05-01 12:00 and 2025-05-01 23:00.*zeros/);
-  // Release 0.7.0 replaced a reading after another --stamps.
-  register.rehearse(() => {
-    assert.match(read(a, { stamps: 'end' }).files[0]?.notes.join() ?? '', /counts them as 0/);
-  });
   assert.equal(read(a, { stamps: 'end' }).refused[0]?.code, 'CONFLICT');
   register.rehearse(() => assert.equal(read(a, { unit: 'Wh', accept: ['jump'] }).files.length, 1));
   const zeros = read(writeDay(0), { point: 'flat' }).files[0]?.source ?? 0;

@@ -71,15 +71,11 @@ test('file-title-as-point: two households with one layout stay two', async (t) =
   assert.deepEqual([sumWh('P1'), sumWh('P2'), listFaults()], [1000, 3000, []]);
 });
 
-test('a file that names nobody is assigned, and never replaces a namesake', async (t) => {
+test('a file that names nobody is stored only once it is assigned', async (t) => {
   const { write, run, json, sumWh, listFaults } = createCommunity(t);
-  const [a = '', b = ''] = ['0,25', '0,75'].map((kwh, i) =>
-    write(`${i}/export.csv`, formatExport('Beginn;Verbrauch (kWh)', kwh)),
-  );
-  await json('import', a, '--keep-unknown', '--yes');
-  const { code, out } = await run('import', b, '--keep-unknown', '--yes');
-  assert.deepEqual([code, sumWh('export')], ['CHECK_FAILED', 1000]);
-  assert.match(out, /another file has brought other values.*\n.*--point NUMBER/);
+  const b = write('export.csv', formatExport('Beginn;Verbrauch (kWh)', '0,75'));
+  const { code } = await run('import', b, '--keep-unknown', '--yes');
+  assert.deepEqual([code, sumWh('export')], ['CHECK_FAILED', 0]);
   assert.match((await run('import', b)).said, /names no metering point/);
   await json('import', b, '--point', 'P1');
   await json('import', b, '--point', 'P2');

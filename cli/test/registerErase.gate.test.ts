@@ -12,7 +12,8 @@ import { importData } from '../../community/src/importing/importData.js';
 import { addMember, listMembers, type Member } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
 import { person } from '../../state/test/harness.js';
-import { createRegisterFolder, formatValues, readMetered, searchFiles } from './registerFolder.js';
+import { createRegisterFolder, formatValues, readMetered, searchFiles , trustDate } from './registerFolder.js';
+import { createRecoveryCode } from '../../community/src/recovery/code.js';
 
 const LIST = `name,address,mail,iban,point,direction,from,to
 Marked Member,Marked Road 1,marked@example.org,AT611904300234573201,ATMARKED01,consumption,,
@@ -102,15 +103,17 @@ test("an export has all of a member's values and none of the next holder's", asy
 });
 
 test('a backup restores the register, and later erasures are applied again', async (t) => {
-  const { root, dir, write, run, json, countMarks } = await createCommunity(t);
+  const { root, dir, register, write, run, json, countMarks } = await createCommunity(t);
   write('node/node.toml', 'dataDir = "data"\nname = "v1"\n[keys]\nfile = "key.json"\n');
   const { seed, key } = person('v1');
   writeKeyFile(join(dir, 'key.json'), { kind: 'ed25519', secret: seed, publicKey: key }, 'plain');
   const backup = join(root, 'node.backup');
-  await json('backup', backup);
+  assert.equal((await run('backup', backup)).code, 'NOT_READY');
+  const withCode = ['--recovery-code', createRecoveryCode(register)];
+  await json('backup', backup, ...withCode);
   const restore = async (name: string, ...args: string[]) => {
     const to = join(root, name);
-    const { code, message, said } = await run('restore', ...args, '--dir', to);
+    const { code, message, said } = await run('restore', ...args, ...withCode, '--dir', to);
     assert.equal(code, undefined, message);
     const { members } = await json('members', 'list', '--dir', to);
     return { said, counts: [members.length, countMarks(to)] };
@@ -148,6 +151,7 @@ test('retention deletes old values and former members with the next write', (t) 
   importData(register, [old, recent]);
   const pass = (days: number): void => {
     nowMs += days * DAY_MS;
+    trustDate(register);
     addMember(register, { name: 'Member 3' });
   };
   pass(89);

@@ -7,7 +7,7 @@ import type { TestContext } from 'node:test';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import type { Register } from '../../community/src/register/database.js';
 import { openRegister } from '../../community/src/office/openRegister.js';
-import { type Settings, writeSettings } from '../../community/src/register/settings.js';
+import { RETENTION_DAY_META, type Settings, writeSettings } from '../../community/src/register/settings.js';
 import { readDayValues } from '../../community/src/register/values.js';
 import * as backup from '../src/commands/backup.js';
 import * as importing from '../src/commands/import.js';
@@ -57,6 +57,10 @@ export const searchFiles = (dir: string, mark: string | Uint8Array): string[] =>
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => join(parentPath, name))
     .filter((path) => readFileSync(path).includes(Buffer.from(mark)));
+
+/** Makes the register believe its clock after a jump, as a running node would. */
+export const trustDate = (register: Register): void =>
+  register.writeMeta(RETENTION_DAY_META, Math.floor(register.now() / 86_400_000) - 1);
 
 export function createRegisterFolder(t: TestContext, now?: () => number) {
   const root = mkdtempSync(join(tmpdir(), 'busbar-register-'));

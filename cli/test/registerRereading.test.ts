@@ -45,7 +45,7 @@ test('other --columns replace a reading, and the audit reads the file with them'
 test('a file that is renamed to state its direction replaces its first reading', async (t) => {
   const { root, write, json, listDirections, listFaults } = createCommunity(t);
   const file = write(`${POINT}.csv`, formatTable('time;Wh'));
-  await json('import', file);
+  await json('import', file, '--yes');
   const renamed = join(root, `${POINT} production.csv`);
   renameSync(file, renamed);
   await json('import', renamed);
@@ -63,7 +63,7 @@ test('a folder does not undo the options with which one of its files was read', 
     1,
   );
   assert.equal(readNoon(), 200_000n);
-  await json('import', file);
+  await json('import', file, '--yes');
   assert.equal(readNoon(), 200_000_000n);
 });
 

@@ -4,6 +4,7 @@ import { cpSync, existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { ROUTES } from '../../community/src/console/routeTable.js';
+import { writeCommunity } from '../../community/src/register/community.js';
 import { addMember, listMembers } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
 import { createDay, startCommunity } from '../../community/test/billedCommunity.js';
@@ -43,7 +44,8 @@ test('an erasure names the folders that were set aside, and deletes them on requ
 });
 
 test("a script's debit file leaves out an invoice that was never sent", async (t) => {
-  const { community, office, edit } = await startCommunity(t, { currency: 'EUR' });
+  const { community, register, office, edit } = await startCommunity(t, { currency: 'EUR' });
+  writeCommunity(register, { creditorId: 'AT61ZZZ01234567890' });
   edit(2, { iban: 'AT483200000012345864', mandate: 'M-2', mandateDate: '2025-01-01' });
   community.import(...createDay('2025-04-01'));
   await community.close('2025-04-01');

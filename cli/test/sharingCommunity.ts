@@ -134,7 +134,7 @@ export class SharingCommunity {
 
   import(...rows: readonly DayRows[]): void {
     const file = this.write(formatRows(rows, this.intervalMs));
-    assert.deepEqual(importData(this.register, [file]).refused, []);
+    assert.deepEqual(importData(this.register, [file], { accept: ['night', 'jump'] }).refused, []);
   }
 
   /** This node has no files to back up, so the run's documents are released without a backup. */

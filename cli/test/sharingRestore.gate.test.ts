@@ -135,8 +135,10 @@ test('market-sharing 3.9: an abandoned run keeps its days, which are billed late
     assert.equal(await node.refused('sharing', 'abandon', ...key), 'NOT_FOUND');
     assert.equal(await node.refused('sharing', 'adopt'), 'NOT_FOUND');
     community.import(...[0, 1, 2].flatMap((day) => createRows(day, { 2: 1, 3: 2 })));
-    // Four parts of days, the invoices, the sources, and the sums of the first day.
-    await assert.rejects(closeRun(register, interruptAfter(actor, 7), { to: nameDay(1) }));
+    // Four parts of days, the invoices, the sources, the references, and the first day's sums.
+    await assert.rejects(
+      closeRun(register, interruptAfter(actor, 8), { to: nameDay(1), allowNoAddress: true }),
+    );
     const readDay = (index: number) =>
       actor.client.call('sharing_day', { market: 'share', day: String(FIRST_DAY + index) });
     const published = (await readDay(0)).accepted;
@@ -185,7 +187,7 @@ test('market-sharing 3.10: no older register brings back invoices that a later r
     community.import(...[0, 1, 2].flatMap((day) => createRows(day, { 2: 1, 3: 2 })));
     const before = backUp(community);
     await assert.rejects(
-      closeRun(community.register, interruptAfter(actor, 1), { to: nameDay(0) }),
+      closeRun(community.register, interruptAfter(actor, 1), { to: nameDay(0), allowNoAddress: true }),
     );
     const frozen = backUp(community);
     await community.close(nameDay(0));
@@ -281,7 +283,7 @@ test('a close defers corrections while a lost seal is unexplained, and loses non
     await community.close(nameDay(0));
     await sealDocuments(openOffice());
     const backup = backUp(community);
-    await reissueDocuments(openOffice(), { run: 1, reason: 'New address' });
+    await reissueDocuments(openOffice(), { run: 1, reason: 'New address', includesUnchanged: true });
     await sealDocuments(openOffice());
     restore(community, backup);
     community.import(...createRows(0, { 2: 5, 3: 2 }, 1));
@@ -395,7 +397,7 @@ class Drill {
     if (draw(4) === 0) await this.#close(to);
     else {
       const dying = interruptAfter(community.actor, 1 + draw(transactions));
-      await assert.rejects(closeRun(community.register, dying, { to }));
+      await assert.rejects(closeRun(community.register, dying, { to, allowNoAddress: true }));
       if (draw(2) === 0) this.#backUp();
     }
     if (draw(5) > 0) {

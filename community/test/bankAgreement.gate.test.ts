@@ -24,6 +24,7 @@ import { countMissingOrders, markOrder, searchOrders } from '../src/bank/orderMa
 import { listOwnIbans } from '../src/bank/ownAccounts.js';
 import { acceptGap, removeAccount } from '../src/bank/postEntries.js';
 import { createDebitFile } from '../src/bank/sepa.js';
+import { trustDate } from '../../cli/test/registerFolder.js';
 import { listUnmatched, searchTargets } from '../src/bank/suggestions.js';
 import { type Account, memberAccount } from '../src/ledger/accounts.js';
 import { listOpenLedgerItems, readBalance } from '../src/ledger/balances.js';
@@ -55,7 +56,7 @@ function openBooks(t: TestContext, amounts: readonly bigint[] = [1000n, 2000n, 3
     orders,
     file,
     readAccount,
-    read: (content: string) => books.readFile(content),
+    read: (content: string) => books.readFile(content, {}),
     wait(days = 1): void {
       bank.today = formatDay(parseDay(bank.today) + days);
     },
@@ -335,7 +336,7 @@ test('the balance still agrees after retention has deleted the first statements'
   wait(365 * 20);
   books.nowMs = Date.parse(bank.today);
   bank.book({ cents: -100n });
-  register.transact(() => undefined);
+  register.transact(() => trustDate(register));
   assert.deepEqual(register.all('SELECT id FROM bank_statements'), []);
   read(bank.writeStatement());
   assert.deepEqual(read(first), { known: 1 });

@@ -1,6 +1,7 @@
 // Transfers are booked where the evidence decides, wait where it disagrees, and teach rules.
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
+import { trustDate } from '../../cli/test/registerFolder.js';
 import { referenceOf } from '../../bills/src/payment/reference.js';
 import { listBookings } from '../src/bank/bookings.js';
 import { assignEntries, decideRules, type Target, undoEntry } from '../src/bank/decisions.js';
@@ -206,6 +207,7 @@ test('a first payment by name, number and amount offers its account, for two wee
   const offers = listRules(register).map((one) => [one.iban, one.isAccepted, one.mayRefund]);
   assert.deepEqual(offers, [[DAN.iban, false, true]]);
   bank.nowMs = Date.parse('2025-07-06');
+  trustDate(register);
   bill(4, '2-0004', 500n);
   assert.deepEqual(pay({ ...DAN, amount: '5', text: '2-0004' }), { booked: 1 });
   assert.deepEqual(listRules(register), []);

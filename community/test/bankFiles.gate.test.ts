@@ -1,5 +1,6 @@
 // References, the files for the bank, and the journal.
 import assert from 'node:assert/strict';
+import { changeSettings } from '../src/register/settingTable.js';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
@@ -130,6 +131,7 @@ test('an invoice announces only a debit that a file can hold', (t) => {
 test('a credit note for an unpaid invoice is set off, and not paid out', (t) => {
   const bank = new BankAccount(t);
   const { register } = bank;
+  changeSettings(register, { netsDocuments: false });
   const { member, number } = bank.bill(1, 500n, { mandate: '' });
   const corrects = [{ number, date: '2025-05-05' }];
   addDocument(register, member, { number: '2-0001', run: 2, cents: -800n, corrects });

@@ -32,7 +32,7 @@ function openBooks(t: TestContext) {
     bank,
     readPaid,
     pay: (cents: bigint) => bank.book({ cents, text: reference }),
-    read: (...files: readonly string[]) => files.map((file) => books.readFile(file)),
+    read: (...files: readonly string[]) => files.map((file) => books.readFile(file, {})),
     writeRow: (date: string) => `Date;Amount;Purpose\n${date};10.00;${reference}\n`,
     wait(days = 1): void {
       bank.today = formatDay(parseDay(bank.today) + days);

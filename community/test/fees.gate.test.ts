@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { listAllFeeLines } from '../../bills/src/document/feeLines.js';
 import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { FLAT_TARIFF } from '../../cli/test/sharingCommunity.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
@@ -34,7 +35,7 @@ import { publishTariff } from '../src/sharing/publishPrices.js';
 import { createDay, startCommunity } from './billedCommunity.js';
 
 const YEARLY = `${FLAT_TARIFF}fees = [{ name = "Membership", per = "year", amount = "20" }]\n`;
-const GAPS = { allowGaps: true };
+const GAPS = { allowGaps: true, allowNoAddress: true };
 
 async function start(t: TestContext, tariff: string, firstDay = '2025-04-29') {
   const started = await startCommunity(t, { tariff });
@@ -48,8 +49,10 @@ async function start(t: TestContext, tariff: string, firstDay = '2025-04-29') {
   const listFeeDocuments = (run?: number) =>
     listDocuments(register, run === undefined ? {} : { run })
       .map(({ document }) => document)
-      .filter(({ source }) => source === 'fees');
-  /** Each line of the run's fee documents, as "M1 Membership 1353". */
+      .filter((document) => listAllFeeLines(document).length > 0)
+      .map((document) => ({ ...document, lines: listAllFeeLines(document) }))
+      .sort((a, b) => a.member.number.localeCompare(b.member.number));
+  /** Each of the run's lines of fees, as "M1 Membership 1353". */
   const close = async (to: string): Promise<string[]> =>
     listFeeDocuments((await community.close(to, GAPS)).run).flatMap(({ member, lines, corrects }) =>
       lines.map(({ text, netCents }) =>
@@ -96,9 +99,9 @@ test('year-member-account: a yearly fee is billed once, also without a meter', a
   await call('fees_save', { ...yearly, id: fee?.id, amount: '40', changesFrom: '2025-07-01' });
   assert.deepEqual(await close('2025-05-02'), [
     'M1 Dues 1009 of 1-0004',
-    'M2 Dues -1342 of 1-0005',
-    'M3 Dues 1009 of 1-0006',
-    'M4 Dues 1009 of 1-0007',
+    'M2 Dues -1342 of 1-0002',
+    'M3 Dues 1009 of 1-0003',
+    'M4 Dues 1009 of 1-0005',
   ]);
   assert.ok(!listReasons().includes('errors.fees.feesUnbilled'));
   await assert.rejects(call('fees_save', yearly), { code: 'CONFLICT' });
@@ -118,8 +121,8 @@ test('fees are billed once through a reissue, and after a restore that lost a ru
   const { documents } = await call('billing_reissue', { number: '1-0004', reason: 'Left' });
   const listCents = (from: Register, run: number): bigint[] =>
     listDocuments(from, { run, includesHeld: true })
-      .filter(({ document }) => document.source === 'fees')
-      .map(({ document }) => document.netCents);
+      .flatMap(({ document }) => listAllFeeLines(document))
+      .map(({ netCents }) => netCents);
   assert.deepEqual([documents.length, listCents(register, 1)], [2, [11n, 11n, 11n, -11n, 5n]]);
 
   const copy = createTempFolder('fees');
@@ -131,11 +134,11 @@ test('fees are billed once through a reissue, and after a restore that lost a ru
   const { client } = community.actor;
   const again = await reissueDocuments(
     { register: restored, client },
-    { number: '1-0005', dryRun: true },
+    { number: '1-0002', dryRun: true },
   );
   assert.deepEqual(
     again.rows.map(({ newCents }) => newCents),
-    [11n],
+    [111n],
     "the lost run's fee stays billed",
   );
   saveMembership(restored, 3, { lastDay: parseDay('2026-01-02') });
@@ -170,7 +173,7 @@ sell = "0.10"
   ]);
   assert.deepEqual(
     listFeeDocuments().map(({ grossCents }) => grossCents),
-    [440n, 220n, 220n, 1500n],
+    [440n, 340n, 340n, 1500n],
   );
   // Only a change of group that has a first day reaches closed days.
   const fromDay = parseDay('2025-04-30');
@@ -180,7 +183,7 @@ sell = "0.10"
   for (const id of [2, 3]) edit(id, { group: 'social' });
   assert.deepEqual(await close('2025-05-01'), [
     ...['M1 Meter 97', 'M1 Meter 97'],
-    'M2 Meter -100 of 1-0005',
+    'M2 Meter -100 of 1-0002',
   ]);
 });
 
@@ -208,22 +211,19 @@ test('a free line waits, is withdrawn, or is issued at once, and is erased', asy
   const preview = await previewBilling(office, { to: '2025-04-29' });
   assert.deepEqual(
     preview.rows.at(-1)?.documents.map(({ source, grossCents }) => [source, grossCents]),
-    [
-      [undefined, 100n],
-      ['fees', -500n],
-    ],
+    [[undefined, -400n]],
   );
 
   // A close that fails before anything is published, and is abandoned, frees its lines.
   const mute = { ...community.actor, chainId: new Uint8Array(32) } as typeof community.actor;
-  await assert.rejects(closeRun(register, mute, { to: '2025-04-29' }));
+  await assert.rejects(closeRun(register, mute, { to: '2025-04-29', ...GAPS }));
   await assert.rejects(call('fees_addLine', { ...line, isImmediate: true }), { code: 'CONFLICT' });
   await abandonRun(register, community.actor);
   assert.equal(readBalance(register, 'sales'), 0n, 'the abandoned run has left the ledger');
   assert.deepEqual(await close('2025-04-29'), ['M3 Goodwill -500']);
   assert.deepEqual(
     listDocuments(register, { member: 3 }).map(({ openCents }) => openCents),
-    [0n, -400n],
+    [-400n],
   );
   assert.deepEqual(await close('2025-04-30'), []);
 
@@ -271,7 +271,7 @@ test('year-closed-mistake: an unusual price is questioned, at the close once', a
   const listReached = async () =>
     (await call('tariffs_list', {})).sharing?.versions.flatMap(({ reached }) => reached);
   assert.deepEqual(await listReached(), [{ run: 2, from: '2025-04-30', to: '2025-04-30' }]);
-  await call('billing_reissue', { run: 2, reason: 'Typing error', ...GAPS });
+  await call('billing_reissue', { run: 2, reason: 'Typing error', allowGaps: true, includesUnchanged: true });
   assert.deepEqual(await listReached(), []);
 });
 

@@ -158,6 +158,7 @@ test('the reissue of an old prepaid run does not make its member look departed',
 
 test('payouts follow debits, and wait for a member whose debt is in no file', (t) => {
   const { register } = new BankAccount(t);
+  changeSettings(register, { netsDocuments: false });
   const [byDebit, byTransfer] = [addPayer(register, 1), addPayer(register, 2, { mandate: '' })];
   close(register, 1, [
     [byDebit, 2134n, -1565n],
@@ -179,6 +180,7 @@ test('payouts follow debits, and wait for a member whose debt is in no file', (t
 test('what the community owes is set off against a debt that is overdue', (t) => {
   const bank = new BankAccount(t);
   const { register } = bank;
+  changeSettings(register, { netsDocuments: false });
   close(register, 1, [[addPayer(register, 1, { mandate: '' }), 500n, -900n]]);
   sendAll(register);
   moveTo(bank, '2025-05-20');
@@ -193,6 +195,7 @@ test('what the community owes is set off against a debt that is overdue', (t) =>
 
 test('a debit is as foreseen when a set-off meets an older debt from former books', (t) => {
   const { register } = new BankAccount(t);
+  changeSettings(register, { netsDocuments: false });
   const member = addPayer(register, 1);
   const day = parseDay('2025-01-10');
   addOpeningItem(register, { member: member.id, label: 'old', cents: 600n, day });
