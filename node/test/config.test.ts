@@ -85,7 +85,6 @@ test('metrics: every row is exposed, with help and unit in its name', async () =
   const text = await metrics.expose();
   assert.match(text, /busbar_tx_refused_total\{.*code="EXPIRED".*\} 2/);
   assert.match(text, /busbar_height\{node="ann"\} 9/);
-  assert.match(text, /busbar_finality_ms_bucket\{.*le="50".*\} 1/);
   assert.match(text, /busbar_finality_seconds_bucket\{.*le="0.05".*\} 1/);
   assert.match(text, /busbar_finality_seconds_bucket\{.*le="0.02".*\} 0/);
   for (const [name, row] of Object.entries(METRICS)) {

@@ -33,12 +33,6 @@ const histogram = (help: string, buckets: readonly number[] = TIMES): RowOf<'his
   help,
   buckets,
 });
-/** The same in milliseconds, as the first release had it: dashboards of that time go on. */
-const inMs = (name: string, times: readonly number[] = TIMES): RowOf<'histogram'> =>
-  histogram(
-    `Deprecated name of ${name}, in milliseconds.`,
-    times.map((seconds) => Math.round(1000 * seconds)),
-  );
 
 export const METRICS = {
   // Chain
@@ -48,16 +42,12 @@ export const METRICS = {
   busbar_finality_seconds: histogram(
     "Time from a block's proposal (or its arrival) until it is final.",
   ),
-  busbar_finality_ms: inMs('busbar_finality_seconds'),
   busbar_block_interval_seconds: histogram('Time between two final blocks.', LONG_TIMES),
-  busbar_block_interval_ms: inMs('busbar_block_interval_seconds', LONG_TIMES),
   busbar_block_txs: histogram('Transactions per block.', [0, 1, 10, 100, 500, 1000, 5000, 20_000]),
   busbar_block_bytes: histogram('Bytes per block.', [1e3, 1e4, 1e5, 5e5, 1e6, 2e6, 4e6]),
   busbar_txs_total: counter('Transactions in final blocks.'),
   busbar_execute_seconds: histogram('Time to execute a block.'),
-  busbar_execute_ms: inMs('busbar_execute_seconds'),
   busbar_build_seconds: histogram('Time the proposer takes to build a block.'),
-  busbar_build_ms: inMs('busbar_build_seconds'),
   busbar_votes_total: counter('Votes received.', 'step'),
   busbar_nil_votes_total: counter('Votes of this node for no block (nil), by reason.', 'code'),
   busbar_evidence_total: counter('Cases of validator misbehaviour detected.'),
@@ -65,7 +55,6 @@ export const METRICS = {
   busbar_sync_blocks_total: counter('Blocks received by sync.'),
   busbar_syncing: gauge('1 while the node is behind the other nodes.'),
   busbar_clock_offset_seconds: gauge("This machine's clock minus the median clock of its peers."),
-  busbar_clock_offset_ms: gauge('Deprecated name of busbar_clock_offset_seconds, in milliseconds.'),
   busbar_diagnosis: gauge(
     "1 for the node's one state and its cause, as in `busbar why`; the cause of healthy is none.",
     ...['state', 'cause'],
@@ -131,7 +120,6 @@ export const METRICS = {
   busbar_tx_accepted_total: counter('Transactions accepted.', 'source'),
   busbar_tx_refused_total: counter('Transactions rejected, by code.', 'code'),
   busbar_verify_seconds: histogram('Time to verify a batch of signatures.'),
-  busbar_verify_ms: inMs('busbar_verify_seconds'),
 
   // Network
   busbar_peers: gauge('Peers with a direct stream.'),
@@ -149,29 +137,25 @@ export const METRICS = {
 
   // Process
   busbar_disk_write_seconds: histogram("Time to write one block's data and flush it to disk."),
-  busbar_disk_write_ms: inMs('busbar_disk_write_seconds'),
   busbar_sign_state_seconds: histogram(
     'Time to write the sign-state or the consensus lock and flush it to disk.',
   ),
-  busbar_sign_state_ms: inMs('busbar_sign_state_seconds'),
   busbar_store_bytes: gauge('Size of the store on disk.'),
   busbar_disk_free_bytes: gauge('Free space on the disk of the store.'),
   busbar_disk_size_bytes: gauge('Total size of the disk of the store.'),
   busbar_loop_lag_seconds: histogram('Delay of timers in the event loop.'),
-  busbar_loop_lag_ms: inMs('busbar_loop_lag_seconds'),
   busbar_rss_bytes: gauge('Resident memory of the process.'),
   busbar_rpc_requests_total: counter('JSON-RPC calls, by method and code.', 'method', 'result'),
   busbar_rpc_seconds: histogram('Event loop time used by a JSON-RPC request.'),
-  busbar_rpc_ms: inMs('busbar_rpc_seconds'),
 } as const satisfies Record<string, MetricRow>;
 
 export type MetricName = keyof typeof METRICS;
 type NamesOf<T extends MetricType> = {
   [K in MetricName]: (typeof METRICS)[K]['type'] extends T ? K : never;
 }[MetricName];
-/** Histograms of times; each has an old name in milliseconds. */
+/** Histograms of times. */
 export type TimeName = Extract<NamesOf<'histogram'>, `${string}_seconds`>;
-type CountedName = Exclude<NamesOf<'histogram'>, `${string}_${'seconds' | 'ms'}`>;
+type CountedName = Exclude<NamesOf<'histogram'>, TimeName>;
 export type Labels = Readonly<Record<string, string>>;
 
 export interface Metrics {
@@ -180,7 +164,6 @@ export interface Metrics {
   /** Removes all series of a gauge whose labels come and go. */
   clear(name: NamesOf<'gauge'>): void;
   observe(name: CountedName, value: number): void;
-  /** Under both of its names. */
   took(name: TimeName, ms: number): void;
   /** Called before each scrape, for gauges that are read and not kept. */
   beforeScrape(update: () => void): () => void;
@@ -201,10 +184,7 @@ export function createMetrics(node: string | (() => string)): Metrics {
     set: (name, value, labels = {}) => (get(name) as Gauge).set(labels, value),
     clear: (name) => get(name).reset(),
     observe: (name, value) => (get(name) as Histogram).observe(value),
-    took(name, ms) {
-      (get(name) as Histogram).observe(ms / 1000);
-      (get(name.replace(/seconds$/, 'ms') as MetricName) as Histogram).observe(ms);
-    },
+    took: (name, ms) => (get(name) as Histogram).observe(ms / 1000),
     beforeScrape(update) {
       updates.push(update);
       return () => void updates.splice(updates.indexOf(update), 1);

@@ -159,7 +159,6 @@ function setHealth(metrics: Metrics, parts: NodeParts, codes: Set<string>): void
   for (const code of codes) metrics.set('busbar_degraded', degraded.has(code) ? 1 : 0, { code });
   const offsetMs = Number(peerClocks.offsetMs(standing.peers(), options.genesis.rate) ?? 0n);
   metrics.set('busbar_clock_offset_seconds', offsetMs / 1000);
-  metrics.set('busbar_clock_offset_ms', offsetMs);
   const { freeBytes, sizeBytes } = measureDisk(options.dataDir);
   metrics.set('busbar_disk_free_bytes', freeBytes);
   metrics.set('busbar_disk_size_bytes', sizeBytes);
