@@ -83,7 +83,7 @@ install_programs() {
     declare_missing exfat "exFAT cannot be mounted: its tests are skipped"
 }
 
-# The long tests run the image in Podman, and the program on ARM under qemu.
+# The long tests run the image in Podman, and the program on arm64 under qemu.
 install_emulators() {
   { install_packages podman runc iptables iproute2 mmdebstrap qemu-user-static &&
     unshare --mount --net --pid --fork --mount-proc true; } ||

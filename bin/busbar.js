@@ -7,14 +7,8 @@ import { fileURLToPath } from 'node:url';
 
 // npm only warns of an older version, on which the program would fail at some later point.
 const { engines } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
-// Node.js 22 is the last with an official build for 32-bit ARM, where a household can run.
-// The bundle needs `registerHooks`, which 22.15 added.
-const needed = process.arch === 'arm' ? '22.15' : engines.node.replace('>=', '');
-const rank = (version) => {
-  const [major, minor = 0] = version.split('.').map(Number);
-  return major * 1000 + minor;
-};
-if (rank(process.versions.node) < rank(needed)) {
+const needed = engines.node.replace('>=', '');
+if (Number.parseInt(process.versions.node, 10) < Number.parseInt(needed, 10)) {
   const cause = `this is Node.js ${process.versions.node}, but Busbar needs ${needed} or later`;
   console.error(`busbar: CONFIG: ${cause}. Install it, and run the command again.`);
   process.exit(1);

@@ -80,11 +80,6 @@ export class Installed {
     return copyFixture('installed', this.#root, installInto);
   }
 
-  /** Lets npm install everything again, with further variables. */
-  reinstall(env: NodeJS.ProcessEnv): Promise<void> {
-    return installLocked(this.dir, env);
-  }
-
   write(name: string, json: object): void {
     writeFileSync(join(this.dir, name), JSON.stringify(json));
   }
