@@ -129,3 +129,24 @@ test('light-clients 4.4: verify prints the balances of a file, unless altered', 
   const richer = leaves.map((leaf) => ({ ...leaf, value: leaves[1]?.value ?? null }));
   assert.equal((await runVerify(richer)).code, 'BAD_PROOF');
 });
+
+test('a genesis file that only lies in the current folder proves nothing', async (t) => {
+  const genesis = testGenesis(['ann']);
+  const node = await TestNode.start({ genesis, modules: [account, verify], keys: ['ann'] });
+  const [before, home] = [process.cwd(), process.env.HOME];
+  t.after(() => {
+    process.chdir(before);
+    process.env.HOME = home;
+    return node.stop();
+  });
+  writeFileSync(node.file('genesis.json'), JSON.stringify(genesis));
+  node.view.block(1000n);
+  const file = node.file('balance.json');
+  await node.json('account', 'show', '--key', node.file('ann.json'), '--proof', '--out', file);
+  process.env.HOME = node.dir;
+  process.chdir(node.dir);
+  const unnamed = await node.run(['verify', file]);
+  assert.equal(unnamed.code, 'NOT_FOUND');
+  assert.match(unnamed.message, /--genesis FILE/);
+  assert.equal((await node.run(['verify', file, '--genesis', 'genesis.json'])).code, undefined);
+});

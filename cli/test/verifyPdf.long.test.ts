@@ -130,10 +130,16 @@ test('the PDFs of a real close hold: of a prosumer, and corrections of both sign
   assert.deepEqual(totals.sort(), ['-40', '-50', '20', '20', '80']);
 });
 
-test('without a genesis file or header, a PDF is self-consistent only', async () => {
+test('without a genesis file or header, a PDF is only partly verified', async (t) => {
   const pdf = await print(invoice);
   const { code, out } = await verify(pdf, []);
-  assert.equal(code, undefined);
+  assert.equal(code, 'PARTLY_VERIFIED');
+  assert.equal((await verify(pdf, ['--json'])).code, 'PARTLY_VERIFIED');
+  // A forger can send a genesis file along with the invoice.
+  const before = process.cwd();
+  t.after(() => process.chdir(before));
+  process.chdir(dir);
+  assert.equal((await verify(pdf, [])).code, 'PARTLY_VERIFIED');
   assert.match(out, /^self-consistent only/m);
   assert.doesNotMatch(out, /^valid|signed by/m);
   const { valid, selfConsistent } = JSON.parse((await verify(pdf, ['--json'])).out);

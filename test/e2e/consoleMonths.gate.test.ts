@@ -158,7 +158,7 @@ step('the first month: from the one-time link to invoices and a debit file', asy
     await installed.busbar('verify', 'invoice.pdf', ...genesis),
     /self-consistent/,
   );
-  assert.match(await installed.busbar('verify', 'invoice.pdf'), /self-consistent only/);
+  await assert.rejects(installed.busbar('verify', 'invoice.pdf'), /PARTLY_VERIFIED/);
 });
 
 step('a statement pays the invoices once, and a returned debit reopens one', async () => {

@@ -185,7 +185,7 @@ async function checkBill(page: Page, words: Words): Promise<void> {
   const file = await download(page, words.keep);
   await drop(page, file);
   await page.getByText(words.holds).waitFor();
-  const held = await run(net.dir, 'verify', file);
+  const held = await run(net.dir, 'verify', file, '--dir', net.dir);
   assert.equal(held.code, 0, held.said);
   const text = readFileSync(file, 'utf8');
   const [, , kWh = ''] = BOUGHT.exec(text) ?? [];
@@ -195,7 +195,7 @@ async function checkBill(page: Page, words: Words): Promise<void> {
   await drop(page, file);
   await page.getByText(words.changed).waitFor();
   await page.getByText(words.says(wrong, kWh)).waitFor();
-  const refused = await run(net.dir, 'verify', file);
+  const refused = await run(net.dir, 'verify', file, '--dir', net.dir);
   assert.match(
     refused.out,
     new RegExp(`boughtKwh: the file says ${wrong}, but the proofs show ${kWh}`),

@@ -1,5 +1,4 @@
 // `busbar verify FILE`: whether proofs that somebody shows hold, without any node.
-import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { readBalances } from '../../../client/src/verify/balanceProof.js';
 import {
@@ -31,6 +30,7 @@ import { printProved, provedAt, readEvidence, readProofFile } from '../verify/ev
 import { isFinding, reportFinding } from '../verify/finding.js';
 import {
   type GenesisPlace,
+  type OwnGenesis,
   ownGenesisIfThere,
   ownGenesisOf,
 } from '../../../operator/src/connection/ownGenesis.js';
@@ -66,8 +66,11 @@ and its seal, draws the whole file again, and compares. Without a genesis file o
 For a bill or an invoice, --rpc asks a neighbour's node whether it has the same document, and who
 has audited it. The node's answers are verified against the genesis file.
 
-Exit status: 0 if it is valid; 1 if it is not; 3 if no fault was found, but a part of a bill or an
-invoice follows from no proof, or a price was raised after its days began.
+Name the genesis file, unless it is that of this machine's node or home. For a PDF, always name it.
+
+Exit status: 0 if it is valid; 1 if it is not; 3 if no fault was found, but a PDF is only
+self-consistent, a part of a bill or an invoice follows from no proof, or a price was raised after
+its days began.
 
 Examples:
   $ busbar verify invoice.pdf --genesis genesis.json
@@ -104,16 +107,13 @@ export function register(program: Command): void {
 }
 
 async function verify(file: string, typed: VerifyOptions): Promise<void> {
-  // A PDF carries a genesis file of its own, and may come from another community.
-  const isNamed = (typed.header ?? typed.dir ?? typed.config) !== undefined;
-  const hasTrust = isNamed || typed.genesis !== undefined || existsSync('genesis.json');
-  const options = hasTrust || isPdfFile(file) ? typed : { ...typed, dir: findOwnDir() };
+  // A PDF may come from another community than this machine's.
+  const options = namesTrust(typed) || isPdfFile(file) ? typed : { ...typed, dir: findOwnDir() };
   if (options.countersigned && (isPdfFile(file) || findBillFile(file) || !statementIn(file)))
     throw new ProtocolError('USAGE', `--countersigned works only for statements; ${file} is none`);
   if (isPdfFile(file)) {
     const { reportPdf } = await import('../verify/invoicePdf.js');
-    const trust = isNamed ? findTrust(options) : ownGenesisIfThere(options)?.statement;
-    return reportPdf(file, trust, options);
+    return reportPdf(file, namesTrust(options) ? findTrust(options) : undefined, options);
   }
   const bill = findBillFile(file);
   if (bill !== undefined) return reportBill(bill, findTrust(options), options);
@@ -129,7 +129,7 @@ async function verify(file: string, typed: VerifyOptions): Promise<void> {
       '--header alone works only for statements and bills: give the genesis file with ' +
         '--genesis FILE',
     );
-  const known = ownGenesisOf(options);
+  const known = readNamedGenesis(options);
   const json = readProofFile(file);
   if (isFinding(json)) return reportFinding({ file, json }, known, options.json === true);
   const given = readEvidence(json, file);
@@ -164,8 +164,21 @@ const FROM_GENESIS =
   "names, grid prices, decimal places of money, clock settings, period lengths and the centre's " +
   'account';
 
+const namesTrust = ({ genesis, header, dir, config }: VerifyOptions): boolean =>
+  (genesis ?? header ?? dir ?? config) !== undefined;
+
+/** A genesis file that merely lies in the current folder may have come with a forgery. */
+function readNamedGenesis(options: VerifyOptions): OwnGenesis {
+  if (namesTrust(options)) return ownGenesisOf(options);
+  throw new ProtocolError(
+    'NOT_FOUND',
+    "verifying needs the chain's genesis file, from somebody other than this file's sender: " +
+      'give it with --genesis FILE, or its directory with --dir DIR',
+  );
+}
+
 function findTrust(options: VerifyOptions) {
-  if (options.header === undefined) return ownGenesisOf(options).statement;
+  if (options.header === undefined) return readNamedGenesis(options).statement;
   const header = fromHex(options.header, HASH_BYTES);
   if (header !== undefined) return { header };
   throw new ProtocolError('USAGE', '--header: expected a header hash of 64 hex digits');

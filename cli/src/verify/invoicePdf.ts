@@ -14,7 +14,7 @@ import { readBytes } from '../../../formats/src/files/read.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { MAX_STATEMENT_BYTES } from '../../../operator/src/files/statementFile.js';
-import { printJson, printLine } from '../../../platform/src/print.js';
+import { printJson, printLine, ReportedFailure } from '../../../platform/src/print.js';
 import { type BillOptions, compareFile, countDiffering, printComparison } from './billFile.js';
 import {
   decideOutcome,
@@ -203,4 +203,7 @@ export async function reportPdf(
     if (verdict === 'valid') printValid(report, trust);
   }
   refuseUnlessValid({ ...outcome, faults }, options);
+  if (trust !== undefined) return;
+  const Failure = options.json === true ? ReportedFailure : ProtocolError;
+  throw new Failure('PARTLY_VERIFIED', 'no chain vouches for this invoice: give --genesis FILE');
 }
