@@ -94,6 +94,14 @@ test('a sound folder can start, and is left as it was', async () => {
   assert.deepEqual(readdirSync(dir, { recursive: true }), before);
 });
 
+test('a store that was set aside is named, and is no fault', async (t) => {
+  const folder = join(dir, 'data', 'store.set-aside');
+  mkdirSync(folder, { recursive: true });
+  t.after(() => rmSync(join(dir, 'data'), { recursive: true }));
+  const { ok, findings } = await ask('--dir', dir);
+  assert.ok(ok && findings.some(({ what }) => what.startsWith(folder)));
+});
+
 test('a native module that is off, absent or broken is a warning with its cost', async (t) => {
   write('broken.node', 'not a library');
   const describe = (name: string): string =>

@@ -137,8 +137,9 @@ groups:
         annotations:
           summary: "The store of {{ $labels.node }} is damaged"
           description: >-
-            `busbar why` on this node names the folder to delete; the node then downloads its blocks
-            again from its peers. Delete nothing else, and check the disk: it may be failing.
+            Delete nothing, and check the disk: it may be failing. Restore the backup of a sole
+            validator, or of a centre, which keeps older blocks than its peers. On any other node,
+            rename the folder that `busbar why` names; the node then downloads its blocks again.
       - alert: BusbarBackupFailing
         expr: busbar_degraded{code="BACKUP_FAILING"} == 1
         for: 5m

@@ -75,6 +75,8 @@ import { adviseUpgrade } from './upgrades/advice.js';
 import { createWaitingScreen } from './faults/screenWaiting.js';
 import { createLeftoverSweep } from './repair/leftovers.js';
 import { hasRetention } from './ownRetention.js';
+import { findStoreRole } from './roles.js';
+import { networkOf } from '../../state/src/draw.js';
 import { keepBeforeJump } from './repair/jumpCopies.js';
 
 /** What a start does before it talks to anybody. */
@@ -307,7 +309,8 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   };
   peerParts = makePeerParts(linked);
   const { intake, loop, sync, outbound } = peerParts;
-  const storeWatch = new StoreWatch({ ...base, ...options, linksOf });
+  const findRole = () => findStoreRole(networkOf(base.executor.world()), base.signer.publicKey);
+  const storeWatch = new StoreWatch({ ...base, ...options, linksOf, findRole });
   const findOwnHold = () => findHold(parts, (height) => outbound.maySign(height));
   voters = new Voters({ ...base, ...options, links, findOwnHold });
   const standing = new Standing({ ...base, ...options, ...linked, peerClocks, sync, voters });

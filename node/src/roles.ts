@@ -1,6 +1,7 @@
 // What the key of a node makes it on its chain. Its options only say what somebody meant.
 import { equalBytes } from '../../core/src/bytes.js';
 import type { PublicKey } from '../../core/src/ids.js';
+import type { StoreRole } from '../../platform/src/trouble.js';
 import type { Role } from './config.js';
 
 interface Keyed {
@@ -20,6 +21,12 @@ export function rolesIn({ centres, validators }: Posts, key: PublicKey): readonl
   if (centre >= 0) roles.push(centre === 0 ? 'centre' : 'standby');
   if (validators.some(isOwn)) roles.push('validator');
   return roles.length === 0 ? ['full'] : roles;
+}
+
+export function findStoreRole(posts: Posts, key: PublicKey): StoreRole {
+  const isOwn = ({ publicKey }: Keyed): boolean => equalBytes(publicKey, key);
+  if (posts.validators.every(isOwn)) return 'sole';
+  return posts.centres.some(isOwn) ? 'centre' : 'other';
 }
 
 /** Where the options mean another node than the one with this key; undefined: they agree. */

@@ -78,21 +78,27 @@ test('a long chain is looked through in a day, a very long one without haste', (
   assert.equal(pauseOf(100_000_000n), 10);
 });
 
-test('a node with a damaged block goes on, and says so', async () => {
-  const cluster = new Cluster({ validators: 1 });
-  try {
-    await cluster.startAll();
-    assert.ok(await cluster.reach(2n));
-    const parts = present(cluster.nodes.get('v1'), 'a node');
-    const view = viewOf(parts, { name: 'v1', roles: [], version: '0', addressOf: () => '' });
-    assert.deepEqual(view.degraded(), []);
-    parts.store.block = () => undefined;
-    assert.ok(await cluster.until(() => view.degraded().length > 0));
-    assert.deepEqual(view.degraded(), ['STORE_DAMAGED']);
-    const cause = view.why().causes.find(({ code }) => code === 'STORE_DAMAGED');
-    assert.match(cause?.detail ?? '', /^block \d+: .* delete the folder .*\/v1\/store and nothing/);
-    assert.ok(await cluster.reach(cluster.height('v1') + 2n));
-  } finally {
-    await cluster.close();
-  }
-});
+for (const [validators, name, advice] of [
+  [1, 'v1', /Delete nothing\. This is the only validator: restore its backup \S+$/],
+  [4, 'centre', /Delete nothing\. A centre keeps .* restore its backup.* Only without a backup/],
+  [4, 'v1', /Delete nothing\. Stop the node, rename the folder \S+\/v1\/store to [^:]+: [^:]+$/],
+] as const)
+  test(`${name} of ${validators} goes on with a damaged block, and advises by role`, async () => {
+    const cluster = new Cluster({ validators });
+    try {
+      await cluster.startAll();
+      assert.ok(await cluster.reach(2n));
+      const parts = present(cluster.nodes.get(name), 'a node');
+      const view = viewOf(parts, { name, roles: [], version: '0', addressOf: () => '' });
+      assert.deepEqual(view.degraded(), []);
+      parts.store.block = () => undefined;
+      assert.ok(await cluster.until(() => view.degraded().length > 0));
+      assert.deepEqual(view.degraded(), ['STORE_DAMAGED']);
+      const cause = view.why().causes.find(({ code }) => code === 'STORE_DAMAGED');
+      assert.match(cause?.detail ?? '', /^block \d+: /);
+      assert.match(cause?.detail ?? '', advice);
+      assert.ok(await cluster.reach(cluster.height(name) + 2n));
+    } finally {
+      await cluster.close();
+    }
+  });

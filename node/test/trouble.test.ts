@@ -1,11 +1,10 @@
 // What an operator is told when the disk is full or the store damaged, and that doing so helps.
 // /dev/full refuses what LevelDB writes there as a full disk does.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { present } from '../../core/src/assert.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { toyBatch } from '../../test/compliance/store.js';
 import { heightKey, SPACE } from '../src/store/keys.js';
@@ -43,7 +42,7 @@ async function damage(folder: string): Promise<void> {
   await kv.close();
 }
 
-test('a damaged store says what to delete and what to keep, and that mends it', async () => {
+test('a damaged store at a start: each role gets advice, and renaming mends it', async () => {
   const cluster = new Cluster({ validators: 4 });
   try {
     await cluster.startAll();
@@ -55,13 +54,18 @@ test('a damaged store says what to delete and what to keep, and that mends it', 
       () => assert.fail('it starts'),
       (error: unknown) => error,
     );
-    assert.ok(told('STORE_DAMAGED', /nothing else/)(refusal), String(refusal));
-    const named = /delete the folder (\S+) and nothing else/.exec((refusal as Error).message)?.[1];
-    assert.equal(named, folder);
-    rmSync(present(named, 'a folder'), { recursive: true });
+    const roles = /Delete nothing.*only validator, or a centre.*restore.*other node.*rename/;
+    assert.ok(told('STORE_DAMAGED', roles)(refusal), String(refusal));
+    const [, from = '', to = ''] =
+      /rename the folder (\S+) to ([\w.-]+\w)/.exec(`${refusal}`) ?? [];
+    assert.equal(from, folder);
+    const setAside = join(cluster.dir, 'v1', to);
+    renameSync(from, setAside);
+    const files = readdirSync(setAside);
     const { signer } = await cluster.start('v1');
     const before = signer.last?.height ?? 0n;
     assert.ok(await cluster.until(() => (signer.last?.height ?? 0n) > before + 1n));
+    assert.deepEqual(readdirSync(setAside), files);
   } finally {
     await cluster.close();
   }

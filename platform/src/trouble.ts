@@ -31,14 +31,33 @@ export const writeFailed = (path: string, cause: unknown): ProtocolError =>
     { path },
   );
 
-/** Says besides what to do about a store that is damaged; other errors stay as they are. */
-export function withWayOut(error: unknown, dataDir: string): unknown {
+/** `sole`: the only validator. `centre`: any other centre or standby. */
+export type StoreRole = 'sole' | 'centre' | 'other';
+
+/** The folder may hold the only copy of some blocks, so no advice deletes it. */
+export const adviseSettingAside = (dataDir: string): string =>
+  `rename the folder ${join(dataDir, 'store')} to store.set-aside, change nothing else`;
+
+function adviseOnDamage(dataDir: string, role: StoreRole | undefined): string {
+  const restore = 'restore its backup (docs/operators/backup.md#a-damaged-store)';
+  const resync =
+    `${adviseSettingAside(dataDir)} (keep keys, sign-state and lock-record), and start it: it ` +
+    'downloads the blocks that its peers still keep';
+  if (role === 'sole') return `This is the only validator: ${restore}`;
+  if (role === 'other') return `Stop the node, ${resync}`;
+  const fallback = `stop the node, ${resync}`;
+  return role === 'centre'
+    ? `A centre keeps older blocks than its peers: ${restore}. Only without a backup, ${fallback}`
+    : 'If this is the only validator, or a centre, which keeps older blocks than its peers: ' +
+        `${restore}. On any other node, ${fallback}`;
+}
+
+/**
+ * Adds what to do to STORE_DAMAGED; other errors stay as they are. Only the state knows the present
+ * `role`, so a node that cannot read it gets the advice for all roles.
+ */
+export function withWayOut(error: unknown, dataDir: string, role?: StoreRole): unknown {
   if (!(error instanceof ProtocolError) || error.code !== 'STORE_DAMAGED') return error;
-  const way =
-    'If this is the only validator, delete nothing: restore its backup ' +
-    '(docs/operators/backup.md#a-damaged-store). On any other node: ' +
-    `stop the node, delete the folder ${join(dataDir, 'store')} and nothing else ` +
-    '(keep keys, sign-state and lock-record), and start the node: it downloads all blocks again ' +
-    'from the other nodes';
-  return new ProtocolError(error.code, `${error.message}. ${way}`, error.data);
+  const message = `${error.message}. Delete nothing. ${adviseOnDamage(dataDir, role)}`;
+  return new ProtocolError(error.code, message, error.data);
 }

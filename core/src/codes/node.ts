@@ -66,7 +66,7 @@ export const NODE_CODES = {
   ),
   STORE_LOCKED: code('Another process is using the data directory.', 'operator'),
   STORE_DAMAGED: code(
-    'Stored data is missing or damaged; the message says what to delete and what to keep.',
+    'Stored data is missing or damaged; delete nothing, and do what the message says.',
     'operator',
   ),
   STORE_WRITE: code(

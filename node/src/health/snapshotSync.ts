@@ -1,6 +1,5 @@
 // How far a node is with its snapshot and its history (consensus 8.2i, 8.2j), for `node_status`,
 // the survey and `why`.
-import { join } from 'node:path';
 import { ProtocolError, isPruned } from '../../../core/src/errors.js';
 import type { Served } from '../../../rpc/src/methods/serve.js';
 import type { Method } from '../../../rpc/src/server/method.js';
@@ -8,7 +7,7 @@ import type { SnapshotSyncView } from '../../../rpc/src/methods/networkForm.js';
 import type { WhyView } from '../../../rpc/src/methods/view.js';
 import { describeHistory } from '../history/progress.js';
 import type { RunningParts } from '../parts.js';
-import { STORE_DIR } from '../store/storeDir.js';
+import { adviseSettingAside } from '../../../platform/src/trouble.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 type Parts = Pick<RunningParts, 'snapshotStart' | 'historyCheck' | 'sync'>;
@@ -69,7 +68,7 @@ export function explainExpired({ snapshotStart, options }: RunningParts, next: b
     next === 1n || options.snapshotSync !== true
       ? 'Check that the other nodes are running, and have free disk space'
       : 'Connect a node that has the block. To give up the older blocks instead, stop this node, ' +
-        `delete the folder ${join(options.dataDir, STORE_DIR)} and nothing else, and start it`;
+        `${adviseSettingAside(options.dataDir)}, and start it`;
   return (
     `block ${next} has expired on the connected nodes, and no snapshot could be used ` +
     `(${failure}); this node tries again every ten minutes. ${way}`

@@ -27,6 +27,7 @@ import { diagnose } from './diagnosis.js';
 import { explainLowDisk } from './disk.js';
 import { type Absentee, joinNames, type Trouble } from './standing.js';
 import { explainSnapshotSync, explainExpired } from './snapshotSync.js';
+import { adviseSettingAside } from '../../../platform/src/trouble.js';
 import { adviseUpgrade } from '../upgrades/advice.js';
 import type { Cause } from '../../../rpc/src/methods/diagnosisForm.js';
 import type { WhyView } from '../../../rpc/src/methods/view.js';
@@ -156,8 +157,7 @@ function alarmText({ loop, options }: NodeParts): string {
     ? `a quorum signed the block at ${at}, but this node finds it invalid and does not sign ` +
         'it. Compare the program version and the state at the previous height with those of the ' +
         'other nodes (busbar status). If the others agree with each other, stop this node, ' +
-        `delete the folder ${options.dataDir}/store and nothing else, and start it with their ` +
-        'version'
+        `${adviseSettingAside(options.dataDir)}, and start it with their version`
     : `a quorum signed two different blocks at ${at}: more validators signed twice than the ` +
         'chain tolerates. This node signs nothing at that height. Delete nothing: stop all ' +
         'nodes, find out which keys signed twice, and agree with the other operators on the ' +

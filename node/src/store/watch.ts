@@ -3,7 +3,7 @@
 // state is in memory, and what votes need of the chain: a node with an old block damaged goes on.
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Log, Timers } from '../ports.js';
-import { withWayOut } from '../../../platform/src/trouble.js';
+import { type StoreRole, withWayOut } from '../../../platform/src/trouble.js';
 import { descend, type LinksOf } from './check.js';
 import type { BlockStore } from './store.js';
 
@@ -23,6 +23,7 @@ export interface StoreWatchNeeds {
   readonly timers: Timers;
   readonly log: Pick<Log, 'error'>;
   readonly dataDir: string;
+  readonly findRole?: () => StoreRole;
 }
 
 export class StoreWatch {
@@ -65,7 +66,7 @@ export class StoreWatch {
 
   /** Also for what others find. */
   found(cause: unknown, message: string): void {
-    const error = withWayOut(cause, this.#needs.dataDir);
+    const error = withWayOut(cause, this.#needs.dataDir, this.#needs.findRole?.());
     if (!(error instanceof ProtocolError)) throw error;
     this.damage = error;
     this.#needs.log.error({ code: error.code, error: error.message }, message);

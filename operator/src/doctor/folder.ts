@@ -50,8 +50,21 @@ export function folderFindings(folder: NodeFolder): readonly Finding[] {
     ...tokenFindings(folder.options),
     ...chainFindings(folder),
     ...addressFindings(folder),
+    ...listSetAsideFindings(folder.options.dataDir),
   ];
 }
+
+/** The node never reads such a folder, so neither retention nor an erasure reaches it. */
+const listSetAsideFindings = (dataDir: string): readonly Finding[] =>
+  (existsSync(dataDir) ? readdirSync(dataDir) : [])
+    .filter((name) => name.startsWith('store.set-aside'))
+    .map((name) =>
+      warning(
+        'files',
+        `${join(dataDir, name)} takes disk space, and its readings and bills never expire`,
+        'keep it until this node has caught up and the centre has all the blocks that it needs',
+      ),
+    );
 
 /** Everything that a node reads and writes; each once. */
 function filesOf({ options }: NodeFolder): readonly string[] {

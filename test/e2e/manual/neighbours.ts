@@ -49,7 +49,7 @@ export async function addValidators(centre: Computer): Promise<Neighbours> {
   await oak.type('neighbours: --address', /start it: busbar run/, { fill, add: ON_LOOPBACK });
   await oak.stop();
   damageStore(oak);
-  await oak.type('backup: rm -r', /^$/, { cwd: 'busbar' });
+  await oak.type('backup: store.set-aside', /^$/, { cwd: 'busbar' });
   await oak.start();
   await waitForBlocks(centre, [oak]);
   await oak.type('disputed-bill: account balances', /balances.json/);

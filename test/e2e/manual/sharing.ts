@@ -102,13 +102,13 @@ export async function fillDisk(centre: Computer): Promise<void> {
 export async function restoreDamagedStore(centre: Computer): Promise<void> {
   await centre.stop();
   damageStore(centre);
-  await centre.type('backup: mv community', /^$/, { cwd: 'busbar' });
+  await centre.type('backup: community.set-aside', /^$/, { cwd: 'busbar' });
   await centre.start('waiting');
   const { setAside } = await centre.press('state');
   // The page's own way must lead to the same place.
   await centre.press('putBack', { isSure: true });
   await centre.launcher.waitForStatus('failed');
-  assert.match((await centre.press('state')).problem.message, /delete nothing: restore its backup/);
+  assert.match((await centre.press('state')).problem.message, /Delete nothing.*restore its backup/);
   await centre.press('setAside', { isSure: true });
   assert.deepEqual((await centre.press('state')).setAside, setAside);
   await centre.press('restoreCommunity', { path: setAside.backups, isOldMachineOff: true });
