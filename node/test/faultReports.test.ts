@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { NEWEST_VERSION, VERSIONS } from '../../core/src/rules.js';
 import { inspect } from 'node:util';
 import { eventsOf } from '../../rpc/src/methods/events.js';
 import { TYPED_METHODS } from '../../rpc/src/methods/table.js';
@@ -15,6 +16,7 @@ import { person } from '../../state/test/harness.js';
 import { replayNextBlocks, replayParked } from '../src/faults/replay.js';
 import { encodeTrailer, loadState, readTrailer } from '../src/faults/replayFile.js';
 import { viewOf } from '../src/query/nodeView.js';
+import { adviseUpgrade } from '../src/upgrades/advice.js';
 import { Cluster, type ClusterOptions, quietLog } from './cluster.js';
 
 const failMark: OnWrite = (unit) => {
@@ -103,11 +105,20 @@ test('consensus 5b.3b: both halves of the validators explain the wait', async (t
   assert.match(explain('v4'), /markReading.* succeeds on this node.*different versions/);
 });
 
+const ADVICE = `upgrade it to version ${NEWEST_VERSION}`;
+
 test('consensus 5b.9: version 5 reports OWN_FAULT and advises the upgrade', async (t) => {
   const options = { validators: 1, format: 5 };
   const { cluster, lines, openView, findCause } = await startCluster(t, ALL, options);
   assert.ok(await cluster.until(() => findCause('centre', 'OWN_FAULT') !== undefined));
   assert.match(findCause('centre', 'OWN_FAULT') ?? '', /step markReading.*delete nothing/);
-  assert.match(openView('v1').why().notes?.[0]?.detail ?? '', /upgrade it to version 6/);
-  assert.equal(lines.filter((line) => line.includes('upgrade it to version 6')).length, 1);
+  assert.match(openView('v1').why().notes?.[0]?.detail ?? '', new RegExp(ADVICE));
+  assert.equal(lines.filter((line) => line.includes(ADVICE)).length, 1);
+});
+
+test('every chain below the newest rules is advised to upgrade, until it has voted', () => {
+  for (const version of VERSIONS)
+    assert.equal(adviseUpgrade(version)?.includes(ADVICE), version < NEWEST_VERSION || undefined);
+  assert.equal(adviseUpgrade(5, NEWEST_VERSION), undefined);
+  assert.ok(adviseUpgrade(5, 6));
 });
