@@ -9,7 +9,6 @@ import { explain } from '../../../messages/src/explanation.js';
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
 import { largest, least } from '../../../core/src/amount.js';
 import { toldBy } from '../../../bills/src/statement/known.js';
-import { fetchRetention } from '../../../rpc/src/client/retention.js';
 
 export interface ChainHistory extends RetentionPeriods {
   /** Chain time before which the books have given up the blocks. */
@@ -27,21 +26,21 @@ export interface ChainHistory extends RetentionPeriods {
 }
 
 export async function fetchHistory(client: Caller): Promise<ChainHistory> {
-  const found = await fetchRetention(client);
-  const [firstHeight, firstMs] = [BigInt(found?.firstHeight ?? 1), BigInt(found?.firstTime ?? 0)];
-  const invoicedMs = BigInt(found?.invoicedUntil ?? 0);
+  const found = await client.call('chain_retention', {});
+  const [firstHeight, firstMs] = [BigInt(found.firstHeight), BigInt(found.firstTime)];
+  const invoicedMs = BigInt(found.invoicedUntil);
   // A node that began from a snapshot cannot tell what came just before its oldest block.
   const startMs = firstHeight > 1n ? firstMs + 1n : 0n;
   return {
-    centreDays: Number(found?.centreDays ?? 0),
-    nodeDays: Number(found?.nodeDays ?? 0),
+    centreDays: Number(found.centreDays),
+    nodeDays: Number(found.nodeDays),
     invoicedMs,
     startMs,
     expiredMs: least(startMs, invoicedMs),
-    dueMs: BigInt(found?.due ?? 0),
+    dueMs: BigInt(found.due),
     firstHeight,
     firstMs,
-    hold: found?.hold,
+    hold: found.hold,
   };
 }
 
