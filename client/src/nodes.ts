@@ -4,7 +4,7 @@
 import { repeatWhileBusy } from '../../rpc/src/client/busy.js';
 import { HEADER_METHODS, isFalse } from '../../rpc/src/client/given.js';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
-import { isUnknownMethod } from '../../rpc/src/client/http.js';
+import { requireCurrent } from '../../rpc/src/client/outdated.js';
 import type { FollowOptions } from '../../rpc/src/client/follow.js';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import type { HomeEvents } from './events.js';
@@ -39,6 +39,7 @@ const OWN: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'RPC_UNREACHABLE',
   'RPC_FAULT',
+  'NODE_OUTDATED',
   'RPC_LIMIT',
   'RPC_TOKEN',
   'NOT_READY',
@@ -68,6 +69,8 @@ interface Member {
   /** Why it did not serve the last time, and in words. */
   troubleCode: ErrorCode | undefined;
   trouble: string | undefined;
+  /** A method that it has answered as an older release does, and not as a current one since. */
+  lacks: string | undefined;
 }
 
 export interface NodesOptions {
@@ -88,6 +91,7 @@ export interface NodeStanding {
   readonly blamed: ErrorCode | undefined;
   readonly troubleCode: ErrorCode | undefined;
   readonly trouble: string | undefined;
+  readonly isOutdated: boolean;
 }
 
 export class Nodes {
@@ -108,6 +112,7 @@ export class Nodes {
       blamed: undefined,
       troubleCode: undefined,
       trouble: undefined,
+      lacks: undefined,
     });
     this.#current ??= this.#members[0];
   }
@@ -124,6 +129,7 @@ export class Nodes {
       blamed: member.blamed,
       troubleCode: member.troubleCode,
       trouble: member.trouble,
+      isOutdated: member.lacks !== undefined,
     }));
   }
 
@@ -144,7 +150,7 @@ export class Nodes {
       // Another node answers sooner than a busy one, unless it has just failed.
       const busyMs = member === (lastAwake ?? members.at(-1)) ? MAX_BUSY_MS : 0;
       try {
-        const answer = await question(this.#endingOf(member.link, busyMs));
+        const answer = await question(this.#endingOf(member, busyMs));
         // It may have been left for another meanwhile.
         if (member.restsUntil === restsUntil) this.#served(member);
         return answer;
@@ -168,7 +174,7 @@ export class Nodes {
     const other = this.#order().find((member) => member !== this.#current);
     if (other === undefined) return undefined;
     try {
-      return await question(this.#endingOf(other.link));
+      return await question(this.#endingOf(other));
     } catch (error) {
       this.#isOver(other, failureOf(other.link, error), false);
       return undefined;
@@ -177,7 +183,7 @@ export class Nodes {
 
   /** A message to every node; those that do not answer are left out. */
   async tellAll(message: (link: Link) => Promise<unknown>): Promise<void> {
-    await Promise.allSettled(this.#order().map(({ link }) => message(this.#endingOf(link))));
+    await Promise.allSettled(this.#order().map((member) => message(this.#endingOf(member))));
   }
 
   /** After an outage, the failures of nodes that have not been asked since are out of date. */
@@ -218,22 +224,24 @@ export class Nodes {
   }
 
   /** For one question: lists may be as long as a node likes, but its caller waits no longer. */
-  #endingOf(link: Link, busyMs = 0): Link {
+  #endingOf(member: Member, busyMs = 0): Link {
+    const { link } = member;
     const { now } = this.#options;
     const untilMs = now() + MOST_MS;
     let calls = 0;
     const callAny: Link['callAny'] = async (method, params) => {
       calls += 1;
-      if (calls <= MOST_CALLS && now() < untilMs)
-        return repeatWhileBusy(() => link.callAny(method, params), { maxMs: busyMs }).catch(
-          (error: unknown) => {
-            throw asToldBy(link, method, error);
-          },
+      if (calls > MOST_CALLS || now() >= untilMs)
+        throw new ProtocolError(
+          'RPC_FAULT',
+          `${link.name} needed too many requests or too much time to answer one query`,
         );
-      throw new ProtocolError(
-        'RPC_FAULT',
-        `${link.name} needed too many requests or too much time to answer one query`,
-      );
+      const call = repeatWhileBusy(() => link.callAny(method, params), { maxMs: busyMs });
+      const result = await requireCurrent(link.name, method, call).catch((error: unknown) => {
+        throw asToldBy(link, method, error);
+      });
+      if (member.lacks === method) member.lacks = undefined;
+      return result;
     };
     const { name, node, witnesses } = link;
     const follow: Link['follow'] = (options) => link.follow(options);
@@ -266,9 +274,11 @@ export class Nodes {
     const { code } = failure;
     if (isFalse(code)) this.#blame(member, failure);
     else if (OWN.has(code) || (mayRefuse && !ELSEWHERE.has(code))) return false;
-    // Of an earlier release: it serves as well as before, and another one may be newer.
-    else if (isUnknownMethod(failure)) return true;
     else this.#rest(member, failure);
+    if (code === 'NODE_OUTDATED' && member.lacks === undefined) {
+      member.lacks = String(failure.data.method);
+      this.#options.events.tell('warning', 'node', failure.message);
+    }
     return true;
   }
 

@@ -3,19 +3,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type ErrorCode, ProtocolError } from '../../core/src/errors.js';
 import type { Parcel } from '../../client/src/agent/outbox.js';
-import { errorOf, isUnknownMethod } from '../../rpc/src/client/http.js';
+import { errorOf } from '../../rpc/src/client/http.js';
 import { beginAt } from '../src/belief/checkpoint.js';
 import { type Link, Nodes } from '../../client/src/nodes.js';
 import { Outbound } from '../../client/src/trading/outbound.js';
 
 type Answer = (method: string) => unknown;
 
-function nodesOf(answers: Readonly<Record<string, Answer>>): Nodes {
+function nodesOf(answers: Readonly<Record<string, Answer>>, told: string[] = []): Nodes {
   const links = Object.entries(answers).map(([name, answer]) => {
     const callAny = async (method: string): Promise<unknown> => answer(method);
     return { name, callAny, call: callAny } as unknown as Link;
   });
-  return new Nodes({ links, now: () => 0, events: { tell: () => undefined } });
+  return new Nodes({ links, now: () => 0, events: { tell: (...line) => void told.push(line[2]) } });
 }
 
 const refusing = (code: ErrorCode) => (): never => {
@@ -111,17 +111,23 @@ test('a transaction that the state does not show in time is looked up by its id'
   assert.deepEqual([isShownBy(0xaa), isShownBy(0xbb)], [true, false]);
 });
 
-test('a node of an earlier release lacks a method, and serves as before', async () => {
-  const lacking = (): never => {
+test('an older node is left for the next, and named once until it is updated', async () => {
+  let old: Answer = () => {
     throw errorOf({ code: -32601, message: 'unknown method' });
   };
-  const nodes = nodesOf({ old: lacking, older: lacking });
-  const asked = nodes.ask((link) => link.callAny('account_totals', {}), { mayRefuse: true });
-  await assert.rejects(asked, isUnknownMethod);
-  assert.deepEqual(
-    nodes.standing.map(({ troubleCode }) => troubleCode),
-    [undefined, undefined],
-  );
+  const told: string[] = [];
+  const nodes = nodesOf({ old: (method) => old(method) }, told);
+  const ask = (method: string) =>
+    nodes.ask((link) => link.callAny(method, {}), { mayRefuse: true });
+  const isOutdated = () => nodes.standing[0]?.isOutdated;
+  await assert.rejects(ask('account_changes'), { code: 'NODE_OUTDATED' });
+  old = () => ({ changes: [] });
+  await assert.rejects(ask('account_changes'), { code: 'NODE_OUTDATED' });
+  await ask('node_status');
+  assert.deepEqual([isOutdated(), told.length], [true, 1]);
+  old = () => ({ changes: [], locks: [], signed: [] });
+  await ask('account_changes');
+  assert.equal(isOutdated(), false);
 });
 
 test('a home waits for a busy node when its other node has just failed', async () => {

@@ -170,12 +170,6 @@ const lying =
     return { ...methods, [name]: { ...honest, call: tell(honest.call) } };
   };
 
-/** A node of release 0.9.0 has no witnesses. */
-const asReleased =
-  (lie: Lie): Lie =>
-  ({ light_update: _update, light_witness: _witness, ...methods }, genesis) =>
-    lie(methods, genesis);
-
 /** Says of each newer state that nothing in it has changed. */
 const omitter = lying('light_update', (honest) => async ({ attach: _, ...context }, params) => {
   const answer = (await honest(context, params)) as { readonly bytes: Uint8Array };
@@ -185,20 +179,17 @@ const omitter = lying('light_update', (honest) => async ({ attach: _, ...context
   return { ...answer, bytes: encode(updateField, { ...update, witness: told }) };
 });
 
-interface Leaf {
-  readonly value: Uint8Array | null;
-}
-
-/** A balance that is better than the real one. */
-const forger = lying('light_leaves', (honest) => async (context, params) => {
-  const answer = (await honest(context, params)) as { readonly leaves: readonly Leaf[] };
-  const leaves = answer.leaves.map((leaf) => ({ ...leaf, value: leaf.value?.map((b) => b ^ 1) }));
-  return { ...answer, leaves: leaves.map((leaf) => ({ ...leaf, value: leaf.value ?? null })) };
+/** Sends a witness with a wrong byte. */
+const forger = lying('light_witness', (honest) => async ({ attach: _, ...context }, params) => {
+  const answer = (await honest(context, params)) as { readonly bytes: Uint8Array };
+  return { ...answer, bytes: answer.bytes.with(-1, (answer.bytes.at(-1) ?? 0) ^ 1) };
 });
 
-const stale = lying('light_path', (honest) => async (context, params) => {
-  const answer = (await honest(context, params)) as object;
-  return { ...answer, hops: [] };
+const stale = lying('light_update', (honest) => async ({ attach: _, ...context }, params) => {
+  const answer = (await honest(context, params)) as { readonly bytes: Uint8Array };
+  const update = decode(updateField, answer.bytes, { maxBytes: 1e6 });
+  const none = { ...update, hops: [], witness: undefined, history: undefined };
+  return { ...answer, bytes: encode(updateField, none) };
 });
 
 /** Says that another header stands where the home has one, and then shows the same. */
@@ -216,8 +207,7 @@ const withholder = lying('tx_submit', () => async () => ({
 }));
 
 async function liars(t: TestContext): Promise<void> {
-  const released = { forger: asReleased(forger), stale: asReleased(stale) };
-  const nodes = { quarreller, omitter, ...released, withholder, honest: asReleased((all) => all) };
+  const nodes = { quarreller, omitter, forger, stale, withholder, honest: undefined };
   const community = await opened(t, { nodes });
   const { view } = community;
   const log: string[] = [];

@@ -1,9 +1,7 @@
 // Lists an account's trades and orders. A home passes these calls on to a node.
 import { DAY_MS } from '../../core/src/time.js';
-import { isUnknownMethod } from '../../rpc/src/client/http.js';
 import type { RpcClient, ResultOf } from '../../rpc/src/client/typedClient.js';
 import type { Units } from './amounts.js';
-import { ProtocolError } from './errors.js';
 import { checkCount, type MarketNow, type MarketReader, parseCursor } from './markets.js';
 import { parsePlace, refuse } from './requests.js';
 import type { Call, CallOptions } from './transport.js';
@@ -68,11 +66,6 @@ const formatTrade = (trade: ResultOf<'account_trades'>['trades'][number], units:
   cursor: trade.place,
 });
 
-function explainOldRelease(error: unknown): never {
-  if (!isUnknownMethod(error)) throw error;
-  throw new ProtocolError('NOT_SUPPORTED', 'getTrades needs release 0.9.0: update home and node');
-}
-
 export async function listTrades(source: HistorySource, options: HistoryOptions): Promise<Trade[]> {
   const { account, units, reader } = source;
   if (options.cursor !== undefined) parsePlace(options.cursor, 'cursor');
@@ -80,7 +73,7 @@ export async function listTrades(source: HistorySource, options: HistoryOptions)
   const params = { account, from: String(fromMs), ...(toMs !== undefined && { to: String(toMs) }) };
   const call = bindCall(source.call, options);
   return collect(options, async (from) => {
-    const page = await call('account_trades', { ...params, ...from }).catch(explainOldRelease);
+    const page = await call('account_trades', { ...params, ...from });
     return { items: page.trades.map((trade) => formatTrade(trade, units)), cursor: page.cursor };
   });
 }

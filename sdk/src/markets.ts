@@ -1,4 +1,5 @@
 // Reads prices and coming periods. A home passes these calls on to a node, so both use this code.
+import { present } from '../../core/src/assert.js';
 import { hasTrait } from '../../core/src/mechanismTraits.js';
 import { hasResult, isTrading } from '../../client/src/agent/outcome.js';
 import type { ParamsOf, ResultOf } from '../../rpc/src/client/typedClient.js';
@@ -88,8 +89,8 @@ export class MarketReader {
       const page = await this.#call('market_prices', params, options);
       const items = page.prices.map((mean, i): Price => {
         const period = Number(page.from) + i;
-        const grid = page.gridPrices?.findLast((change) => Number(change.from) <= period);
-        if (grid === undefined) refuse('url', 'a node of release 0.7.0 or later');
+        const change = page.gridPrices.findLast((one) => Number(one.from) <= period);
+        const grid = present(change, 'the first period has grid prices');
         return {
           market: market.id,
           start: new Date(period * market.periodMs),

@@ -15,7 +15,12 @@ const createPeriod = (start: string, more: Partial<MyPeriod>): MyPeriod => ({
   ...more,
 });
 const SOURCES = {
-  prices: { from: '1', prices: ['180', null, null, null, null] },
+  prices: {
+    from: '1',
+    prices: ['180', null, null, null, null],
+    gridPrices: [{ from: '1', retail: '300', feedIn: '80' }],
+    sharingPrices: [{ from: '1', price: '190' }],
+  },
   periods: [
     createPeriod('10', { state: 'settled', exportWh: '300', soldWh: '400', money: '1' }),
     createPeriod('20', { expected: { sharedWh: '90', gridWh: '10' } }),
@@ -24,7 +29,6 @@ const SOURCES = {
   ],
   periodMs: 10,
   hasBids: true,
-  params: { price: '190', retail: '300', feedIn: '80', residualSharing: true },
 };
 
 test("the grid's price leads while the pool does little for the home", () => {

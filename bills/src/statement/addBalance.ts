@@ -42,24 +42,14 @@ function ignoreUnavailable(error: unknown): undefined {
   throw error;
 }
 
-/** Newest first. A node of release 0.9.0 refuses `movements`, and is asked for all entries. */
+/** Newest first. */
 async function* readPages(
   node: Node,
   query: ParamsOf<'account_journal'>,
 ): AsyncGenerator<readonly Entry[]> {
   let asked = query;
-  const askWithoutFilter = (error: unknown) => {
-    const { movements, ...plain } = asked;
-    // A home passes on the failure of the last node that it has tried.
-    if (!movements || !hasCode(error, ['RPC_FAULT', 'RPC_UNREACHABLE'])) throw error;
-    asked = plain;
-    return node.call('account_journal', asked);
-  };
   for (let pages = 0; pages < MAX_JOURNAL_PAGES; pages++) {
-    const page = await node
-      .call('account_journal', asked)
-      .catch(askWithoutFilter)
-      .catch(ignoreUnavailable);
+    const page = await node.call('account_journal', asked).catch(ignoreUnavailable);
     yield page?.entries ?? [];
     if (page?.cursor === undefined) return;
     asked = { ...asked, cursor: page.cursor };

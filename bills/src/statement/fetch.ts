@@ -4,7 +4,6 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { buildStatement, type Caller, type Wish } from './build.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { type Statement, readStatement } from './form.js';
-import { fetchRetention } from '../../../rpc/src/client/retention.js';
 import { localText } from './span.js';
 import { toldBy } from './known.js';
 
@@ -14,7 +13,7 @@ export interface SavedStatement {
   readonly firstTime?: string | undefined;
 }
 
-/** A node has no such method, and neither has the home of an earlier release. */
+/** A node has no such method. After any failure, the caller reports its own error. */
 function fetchSaved(node: Caller, { span }: Wish): Promise<SavedStatement> {
   const call = node.call as (method: string, params: object) => Promise<SavedStatement>;
   return call('my_statement', { month: span.from.slice(0, 7) }).catch(() => ({}));
@@ -32,8 +31,7 @@ export async function fetchStatement(node: Caller, wish: Wish): Promise<Statemen
     if (saved?.account === wish.account && saved.span.from === from && saved.span.to === to)
       return saved;
     if (error.code !== 'HISTORY_PRUNED') throw error;
-    const firstMs = firstTime ?? (await fetchRetention(node))?.firstTime;
-    if (firstMs === undefined) throw error;
+    const firstMs = firstTime ?? (await node.call('chain_retention', {})).firstTime;
     const { aheadMs } = toldBy(await node.call('chain_parameters', {})).community;
     const lastLost = localText(zone, Number(firstMs) + Number(aheadMs) - 1).slice(0, 10);
     const firstDay = localText('UTC', Date.parse(lastLost) + DAY_MS).slice(0, 10);

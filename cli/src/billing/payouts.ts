@@ -136,7 +136,6 @@ async function readMemberNames({ client, chainId }: Actor): Promise<ReadonlyMap<
   const names = new Map<string, string>();
   try {
     for (const { name, home } of (await client.call('home_invitations', {})).invitations) {
-      // Nodes of 0.6.0 do not return the key.
       const key = home ? (bytesOf(home) as PublicKey) : undefined;
       if (key !== undefined) names.set(printAccount(accountIdOf(chainId, key)), name);
     }

@@ -102,9 +102,9 @@ function print(drawn: Committee, validators: readonly Validator[]): void {
   );
 }
 
-/** What green energy adds to a weight (consensus 4.3a); nodes of earlier releases do not tell. */
-function raiseOf({ greenPpm }: Partial<Validator>): string {
-  const percent = Number(greenPpm ?? 0) / 10_000;
+/** What green energy adds to a weight (consensus 4.3a). */
+function raiseOf({ greenPpm }: Validator): string {
+  const percent = Number(greenPpm) / 10_000;
   return percent === 0 ? '' : `+${percent.toFixed(1)} %`;
 }
 

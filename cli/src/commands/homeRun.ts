@@ -187,6 +187,7 @@ export function readTimeZone(dir: string): string {
 }
 
 const NAME_WIDTH = 10;
+const OUTDATED = 'runs an older release of Busbar; ask your operator to update it';
 
 function linesOf(found: HomeStatus): readonly (readonly [name: string, text: string])[] {
   const { name, isPaused, market, money, today, nodes, outage, confirmation } = found;
@@ -216,6 +217,7 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
     ...(postTo === undefined ? [] : [['post to', postTo] as const]),
     ...(found.devices ?? []).map(({ device, text }) => [labelDevice(device), text] as const),
     ['checked', `${checkedText(found)}${by}`],
+    ...(found.outdatedNodes ?? []).map((node) => ['node', `${node} ${OUTDATED}`] as const),
     ...(found.audit ? [['bills', describeAudit(found.audit)] as const] : []),
     ...(confirmation
       ? [['signed', describeConfirmation(confirmation, confirmation.beginsAt)] as const]

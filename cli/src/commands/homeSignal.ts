@@ -28,9 +28,8 @@ export function registerSignal(home: Command, withHome: (command: Command) => Co
     .action(async ({ dir, json, ...change }: HomeOptions) => {
       const setup = await answerOf<SignalSetup>(dir, `/signal?${new URLSearchParams(change)}`);
       if (json === true) return printJson(setup);
-      // A home program of 0.7.0 may still be running; scripts read only the lines from stdout.
-      const advice = setup.evccForms === undefined ? [] : formatAdvice(setup.evccForms).split('\n');
-      for (const line of advice) printDiagnostic(line);
+      // Scripts read only the lines from stdout.
+      for (const line of formatAdvice(setup.evccForms).split('\n')) printDiagnostic(line);
       for (const line of setup.evcc) printLine(line);
       for (const note of setup.notes) printDiagnostic(note);
     });

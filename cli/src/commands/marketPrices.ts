@@ -70,8 +70,8 @@ function printPeriods(
     const holds = ({ from }: { readonly from: string }): boolean => BigInt(from) <= period;
     return {
       start: timeOf({ parameters }, period * BigInt(market.periodMs)),
-      grid: page.gridPrices?.findLast(holds),
-      local: traded ?? page.sharingPrices?.findLast(holds)?.price,
+      grid: page.gridPrices.findLast(holds),
+      local: traded ?? page.sharingPrices.findLast(holds)?.price,
       energy: printMinimal(BigInt(page.energies[index] ?? 0), ENERGY_DECIMALS),
     };
   });

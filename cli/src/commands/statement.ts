@@ -175,9 +175,9 @@ async function printQuality(account: AccountAt, { span, community }: Statement):
   const edges = edgesOf(rowsOf(span), community).map((ms) => String(ms < 0n ? 0n : ms));
   const [from = '0', to = '0'] = [edges[0], edges.at(-1)];
   const found = await gapsOf(account, { from, to }).catch((error: unknown) => {
-    // The node of an earlier release has no such answer.
-    if (error instanceof ProtocolError) return undefined;
-    throw error;
+    // The statement is complete without this line, and may be one that the home has saved.
+    if (!(error instanceof ProtocolError)) throw error;
+    if (error.code !== 'NOT_FOUND') printLine(`readings     not known: ${error.message}`);
   });
   if (found === undefined || BigInt(found.since) >= BigInt(to)) return;
   const sinceMs = Number(BigInt(found.since) + BigInt(community.aheadMs));

@@ -32,10 +32,8 @@ async function status(options: StatusOptions): Promise<void> {
   printLine(`final      ${s.height.final}  ${s.finalHash}`);
   printLine(`confirmed  ${s.height.confirmed}`);
   printLine(`state      ${s.stateRoot}`);
-  // Nodes of earlier releases do not tell.
-  const { rules, votes = '0' } = s as Partial<typeof s>;
-  if (rules !== undefined) printLine(`rules      ${rulesText(rules)}`);
-  printLine(`layout     ${s.layout ?? 'tree'}`);
+  printLine(`rules      ${rulesText(s.rules)}`);
+  printLine(`layout     ${s.layout}`);
   printLine(`time       ${new Date(Number(s.time)).toISOString()}`);
   await printFirstBlock(options);
   printLine(`peers      ${s.peers}${s.syncing ? '  catching up' : ''}`);
@@ -45,18 +43,16 @@ async function status(options: StatusOptions): Promise<void> {
   }
   if (s.clockOffsetMs !== null) printLine(`clock      ${s.clockOffsetMs} ms ahead of its peers`);
   if (s.centresAway !== undefined) printLine(`away       ${s.centresAway.join(', ')}${WHY}`);
-  if (votes !== '0')
-    printLine(`votes      ${votes} awaited from this validator: run busbar changes`);
+  if (s.votes !== '0')
+    printLine(`votes      ${s.votes} awaited from this validator: run busbar changes`);
   if (s.trouble !== undefined) printLine(`trouble    ${s.trouble}${WHY}`);
   if (s.degraded.length > 0) printLine(`degraded   ${s.degraded.join(', ')}${WHY}`);
 }
 
-/** Prints nothing for a node that has all events, or runs an earlier release. */
+/** Prints nothing for a node that has all events. */
 async function printFirstBlock(options: StatusOptions): Promise<void> {
-  const kept = await openClient(options)
-    .call('chain_retention', {})
-    .catch(() => undefined);
-  if (kept === undefined || kept.firstHeight === '1') return;
+  const kept = await openClient(options).call('chain_retention', {});
+  if (kept.firstHeight === '1') return;
   const time = new Date(Number(kept.firstTime)).toISOString();
   printLine(`history    from block ${kept.firstHeight}, ${time}`);
 }

@@ -16,7 +16,7 @@ export interface AuctionNews {
 }
 
 /**
- * undefined: the node does not tell, as those of earlier releases do not. The chain needs no
+ * undefined: the node refuses, or sends invalid data. The chain needs no
  * auctioneer, so the home goes on trading.
  */
 export async function fetchAuctions(

@@ -38,7 +38,7 @@ export interface Sourcing {
   readonly preference: GreenPreference | undefined;
 }
 
-/** Reads it from an account's profile; nodes of earlier releases send neither field. */
+/** Reads it from an account's profile. Chains before rules version 6 have no source. */
 export const extractSourcing = (profile: {
   readonly source?: EnergySource | null;
   readonly greenPreference?: GreenPreference | null;

@@ -248,14 +248,13 @@ async function rightsOf(client: Caller, { market, period }: Query): Promise<read
 
 type Board = NonNullable<PeriodView['reputation']>['board'];
 
-/** Nodes of earlier releases tell neither subsidies nor the fees of a quote. */
 const readSubsidies = ({
-  subsidy = '0',
-  nextSubsidy = '0',
+  subsidy,
+  nextSubsidy,
 }: NonNullable<PeriodView['reputation']>): readonly bigint[] => [subsidy, nextSubsidy].map(BigInt);
 
 const quotesOf = (quotes: Board['sellers']): readonly QuoteNews[] =>
-  quotes.map(({ account, price, energyWh, range, source, clean, congested = [] }) => ({
+  quotes.map(({ account, price, energyWh, range, source, clean, congested }) => ({
     ...{ account, price: BigInt(price), energyWh: BigInt(energyWh) },
     range: Number(range),
     source,

@@ -70,9 +70,6 @@ const NOTED_AHEAD = 2n * BigInt(MAX_PERIODS_AHEAD);
 /** An outage can hold a lock this long beyond its end, and cause a warning instead of an alarm. */
 const COMMITMENT_KEPT_MS = 35n * DAY;
 
-/** Only a chain of this version can have nodes that do not show a household's signatures. */
-const LAST_VERSION_WITHOUT_SIGNATURES = 8;
-
 const isBlind = ({ report }: AuditedStep): boolean => report.omissions.includes('events');
 
 export class Auditor {
@@ -119,16 +116,15 @@ export class Auditor {
     // After a repair of its clock, a chain has undone the settlements of the annulled blocks.
     if (header.time < (this.#books?.timeMs ?? 0n)) this.reset();
     const step = await nodes.ask((node) => this.#runAt(node, header));
-    if (isBlind(step) && step.input.isCurrent) {
+    if (isBlind(step)) {
       const bridged = await this.#bridgeGap(step, header);
       if (bridged.input.books !== undefined || bridged.books === undefined) return bridged;
       const notices = await nodes.ask((node) => this.#adoptMandate(node, header));
       return { ...bridged, report: joinReports([bridged.report, { notices }]) };
     }
-    if (step.report.differences.length === 0 && !isBlind(step)) return step;
-    // One node can lack the journal of an honest chain, or list a wrong one.
+    if (step.report.differences.length === 0) return step;
+    // One node can list a wrong journal of an honest chain.
     const other = await nodes.askAnother((node) => this.#runAt(node, header));
-    if (isBlind(step)) return other === undefined || isBlind(other) ? step : other;
     const isComplete = other?.isCompared && !isBlind(other) && other.records >= step.records;
     return isComplete && other.report.differences.length === 0 ? other : step;
   }
@@ -271,9 +267,7 @@ export class Auditor {
     const blank = { account, books: undefined, periods: [], commitments: [], claims: [] };
     const found = await fetchChanges(node, account, old?.height ?? header.height, !old);
     if (old === undefined || old.isMigrated) await this.#adoptMandate(node, header);
-    // The books wait for a node that is updated. Pruned blocks do not come back.
-    if (typeof found === 'string')
-      return [{ ...blank, isCurrent: found === 'pruned' }, { omissions: ['events'] }];
+    if (found === 'pruned') return [{ ...blank, isCurrent: true }, { omissions: ['events'] }];
     const { changes, signed, claims, moreOwed, parked, notes, reached, tip } = found;
     // The claims are those of the node's newest block.
     const isPaidSince = changes.some(
@@ -286,7 +280,7 @@ export class Auditor {
       const hasAllNotes = !changes.some(({ type }) => type === 'settlement');
       return [{ ...blank, claims, moreOwed, notes, isCurrent: isCurrent && hasAllNotes }, {}];
     }
-    noteSigned({ ...this.#options, chain: this.#options.home.chain }, this.notes, signed ?? []);
+    noteSigned({ ...this.#options, chain: this.#options.home.chain }, this.notes, signed);
     const height = least(reached, header.height);
     const own = changes.filter((one) => one.height <= height);
     const findAccount = (key: string): PeriodAccount | undefined =>
@@ -295,12 +289,10 @@ export class Auditor {
     for (const ref of height > old.height ? parked : [])
       if (findAccount(formatKey(ref))?.state !== 'unproved')
         own.push({ ...ref, height, type: 'parked', amount: 0n });
-    const isOlderNode = signed === undefined && header.version <= LAST_VERSION_WITHOUT_SIGNATURES;
     const books = {
       ...addChanges(old, own, (key) => this.#earlier.get(key)),
       height,
       correctedMs: [...new Set([...old.correctedMs, ...found.correctedMs])].slice(-MAX_CORRECTED),
-      ...(isOlderNode && { signedSinceMs: header.time + 1n, unlistedHeight: undefined }),
     };
     const periods = await this.#listPeriods(node, books, header);
     const commitments = this.notes.commitments.list();

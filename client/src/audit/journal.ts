@@ -1,8 +1,7 @@
 // Requests from a node where a household's audit has to look. Nothing in the responses is verified.
 import { fromHex } from '../../../core/src/bytes.js';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { isPruned } from '../../../core/src/errors.js';
 import type { Asked } from '../../../rpc/src/client/given.js';
-import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import type { Change } from './books.js';
 import type { PeriodRef } from './difference.js';
 
@@ -20,16 +19,15 @@ const parseChange = (one: Record<keyof Change, string>): Change => ({
   amount: BigInt(one.amount),
 });
 
-/** `unknown`: the node is of an earlier release. `pruned`: it no longer has those blocks. */
+/** `pruned`: the node no longer has those blocks. */
 export async function fetchChanges(node: Asked, account: string, after: bigint, withNotes = false) {
   try {
     const found = await node.call('account_changes', { account, after: `${after}`, withNotes });
-    const locks = (found.locks ?? []).map((one) => parseChange({ ...one, type: 'locked' }));
+    const locks = found.locks.map((one) => parseChange({ ...one, type: 'locked' }));
     const claims = found.claims.map(({ debtor, number }) => ({ debtor, number: BigInt(number) }));
     return {
       changes: [...locks, ...found.changes.map(parseChange)],
-      /** Undefined: the node is of release 0.9.0, and lists neither locks nor transactions. */
-      signed: found.signed?.map(({ bytes, key }) => ({
+      signed: found.signed.map(({ bytes, key }) => ({
         bytes: fromHex(String(bytes)) ?? new Uint8Array(),
         key: fromHex(String(key)),
       })),
@@ -42,9 +40,7 @@ export async function fetchChanges(node: Asked, account: string, after: bigint, 
       tip: BigInt(found.at.height),
     };
   } catch (error) {
-    if (!(error instanceof ProtocolError)) throw error;
-    if (isUnknownMethod(error)) return 'unknown';
-    if (error.code === 'HISTORY_PRUNED') return 'pruned';
+    if (isPruned(error)) return 'pruned';
     throw error;
   }
 }

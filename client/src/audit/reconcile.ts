@@ -83,7 +83,7 @@ function judgeOutside({ leaves, books }: Context, signedTransfers: bigint): Repo
     verdicts.map(({ rule, excess: amount, difference }): Partial<Report> => {
       if (rule.by === 'operator') return { notices: [{ kind: rule.notice, atMs, amount }] };
       if (difference === undefined) return {};
-      // An offer of points can be older than the books, and an older node shows no signatures.
+      // An offer of points can be older than the books, or than the signatures that they know.
       const isUnseen = signedSinceMs > reconciledMs || amount <= books.knownLocked;
       return rule.by === 'signed' && difference.subject === 'transferred' && isUnseen
         ? { notices: [{ kind: 'earlier', atMs, amount }] }
@@ -126,7 +126,7 @@ function explainLocks(
   const isReviewed = books.reconciledMs <= reviewMs && reviewMs < leaves.timeMs;
   const known = isReviewed ? 0n : books.knownLocked;
   if (books.signedSinceMs > books.reconciledMs) {
-    // An older node does not list locks, so only the size of the connection limits them.
+    // Only in books and findings that release 0.10.0 stored beside a node that listed no locks.
     const amount = loose - largest(known, running + computeUsualLock(leaves, account));
     const notices = amount > 0n ? [{ kind: 'earlier', atMs: leaves.timeMs, amount } as const] : [];
     return { maxLocked: found.locked, knownLocked: loose, mostLoose: loose, notices };

@@ -52,7 +52,7 @@ export const OMISSIONS: Readonly<Record<Omission, string>> = {
   meter: 'the energy is an estimate, or this home did not sign both readings, as after a start',
   order: 'no node has shown who signed the order, or the energy was resold',
   unwound: 'the chain parked or unwound the period',
-  events: "the node is older than this program, or has dropped the account's history",
+  events: "the node has dropped the account's history",
   earlier: 'money moved for a period from before the checks began, or whose record has expired',
   share:
     'the node says that a suspension, lack of money, required green energy or the feeder changed ' +

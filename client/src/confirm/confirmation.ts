@@ -15,10 +15,10 @@ export interface Confirmation {
   readonly confirmed: number;
   /** While none is confirmed: the chain ms before which none can be. */
   readonly beginsMs?: number | undefined;
-  /** Whose figures `settled` and `confirmed` are. Release 0.9.0 lacks it, and has the chain's. */
-  readonly countedBy?: 'home' | 'operator' | undefined;
-  /** The known neighbours who have not signed for two days. Release 0.9.0 lacks it. */
-  readonly missing?: readonly NamedNeighbour[] | undefined;
+  /** Whose figures `settled` and `confirmed` are. */
+  readonly countedBy: 'home' | 'operator';
+  /** The known neighbours who have not signed for two days. */
+  readonly missing: readonly NamedNeighbour[];
 }
 
 const SHOWN_ACCOUNT_CHARS = 12;

@@ -2,7 +2,6 @@
 import { CODES, type ErrorCode, ignorePruned } from '../../../core/src/errors.js';
 import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { fetchRetention } from '../../../rpc/src/client/retention.js';
 
 /** Refusals that say nothing about a copy that was sent before. */
 export const BUSY: ReadonlySet<string | undefined> = new Set([
@@ -34,8 +33,8 @@ async function readBlockTime(client: Caller, height: bigint): Promise<bigint | u
 /** Whether the node keeps all blocks from chain time `fromMs` on. */
 export async function hasHistory(client: Caller, fromMs: bigint): Promise<boolean> {
   // Headers outlast their blocks, and the port for homes serves nothing else.
-  const kept = await fetchRetention(client);
-  if (Number(kept?.firstHeight) > 1 && Number(kept?.firstTime) >= fromMs) return false;
+  const kept = await client.call('chain_retention', {});
+  if (Number(kept.firstHeight) > 1 && Number(kept.firstTime) >= fromMs) return false;
   let high = BigInt((await client.call('node_status', {})).height.final);
   if (high === 0n || (await readBlockTime(client, 1n)) !== undefined) return true;
   for (let low = 2n; low <= high;) {

@@ -32,8 +32,7 @@ export class KnownTies {
   async refresh(market: MarketConfig, nowMs: number): Promise<void> {
     if (nowMs < this.#dueMs) return;
     const { nodes, state } = this.#options;
-    // A node of an earlier release has no such method, and must not be left for that.
-    const listed = await nodes.ask((link) => link.call('tie_list', {}).catch(ignoreRefusal));
+    const listed = await nodes.ask((link) => link.call('tie_list', {})).catch(ignoreRefusal);
     const own = listed?.ties.filter((one) => one.market === market.id);
     const periodMs = Number(market.periodMs);
     const nextMs = (Math.floor(nowMs / periodMs) + 1) * periodMs;
@@ -53,6 +52,7 @@ export class KnownTies {
   }
 }
 
+/** If no node lists the ties, the home trades on with those that it knows. */
 function ignoreRefusal(error: unknown): undefined {
   if (!(error instanceof ProtocolError)) throw error;
   return undefined;

@@ -15,13 +15,11 @@ import type { LeafKey } from '../../../light/src/leaf.js';
 import { type GivenLeaf, nameOf } from '../../../light/src/prove.js';
 import {
   type Asked,
-  askWay,
   givenBytes,
   type HistoryProof,
   type LeafCache,
   type Way,
 } from '../../../rpc/src/client/given.js';
-import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import { keysField, type Update, updateField } from '../../../rpc/src/methods/witnessForm.js';
 import { proveValue, readValue } from '../../../state/src/sheets/prove.js';
 import { PartialState, witnessField } from '../../../state/src/sheets/witness.js';
@@ -93,24 +91,10 @@ function expand({ state, keys }: Pick<Shown, 'state' | 'keys'>, { kind, key }: L
 export class Witnesses implements LeafCache {
   /** The newest first. An audit may still be reading the one before it. */
   #shown: readonly Shown[] = [];
-  /** The node is of release 0.9.0 or earlier. */
-  #isUnsupported = false;
 
   /** Call it when the node may have changed, or has sent something false. */
   clear(): void {
     this.#shown = [];
-    this.#isUnsupported = false;
-  }
-
-  /** Returns undefined if the node does not have the method. */
-  async #call<T>(request: () => Promise<T>): Promise<T | undefined> {
-    try {
-      return this.#isUnsupported ? undefined : await request();
-    } catch (error) {
-      if (!isUnknownMethod(error)) throw error;
-      this.#isUnsupported = true;
-      return undefined;
-    }
   }
 
   /** As `askWay` to the newest header. */
@@ -123,8 +107,7 @@ export class Witnesses implements LeafCache {
       .slice(0, MAX_WITNESS_KEYS);
     const asked = { fromHeight: `${from.height}`, fromHash: toHex(from.hash) };
     const params = { ...asked, keys: encodeKeys(keys), hasWitness: state.tree !== null };
-    const result = await this.#call(() => node.call('light_update', params));
-    if (result === undefined) return askWay(node, from);
+    const result = await node.call('light_update', params);
     return unpack(node, () => {
       const update = decodeResult(updateField, result.bytes);
       const [hops, { witness, history }] = [listHops(update, base?.hop), update];
@@ -162,15 +145,14 @@ export class Witnesses implements LeafCache {
     node: Asked,
     height: bigint,
     keys: readonly LeafKey[],
-  ): Promise<readonly GivenLeaf[] | undefined> {
+  ): Promise<readonly GivenLeaf[]> {
     const shown: Pick<Shown, 'state' | 'keys'> = this.#shown.find(
       (one) => one.height === height,
     ) ?? { state: new PartialState(), keys: new Map() };
     const missing = keys.filter((one) => !shown.keys.has(nameOf(one)));
     if (missing.length > 0) {
       const params = { height: `${height}`, keys: encodeKeys(missing) };
-      const result = await this.#call(() => node.call('light_witness', params));
-      if (result === undefined) return undefined;
+      const result = await node.call('light_witness', params);
       shown.state = unpack(node, () =>
         shown.state.extend(decodeResult(witnessField, result.bytes)),
       );

@@ -69,6 +69,8 @@ export class Household {
   readonly notices: Notice[] = [];
   /** Another program signs with the household's key, so the home has only the node's list. */
   hasSecondProgram = false;
+  /** How often the audit has refused the node as outdated. */
+  refusals = 0;
   /** What a cheating node makes of the journal. */
   alterJournal = (journal: Journal): Journal => journal;
   readonly #keep = new MemoryKeep();
@@ -177,7 +179,11 @@ export class Household {
     this.#priceStatement(tally);
     for (let hasMore = true, steps = 0; hasMore; steps++) {
       assert.ok(steps < MAX_STEPS, 'the audit of one block does not end');
-      const step = await this.#auditor.audit(block.head);
+      const step = await this.#auditor.audit(block.head).catch((error: ProtocolError) => {
+        if (error.code !== 'NODE_OUTDATED') throw error;
+        this.refusals++;
+      });
+      if (step === undefined) return;
       this.#auditor.commit(step);
       const { differences, notices, omissions } = step.report;
       this.alarms.push(...differences);

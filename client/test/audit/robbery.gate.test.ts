@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import { SECOND_SEED } from '../../../test/seed.js';
 import { NO_ALLOWANCE } from '../../src/audit/allowance.js';
 import { type Rule, RULES } from '../../src/audit/verify.js';
-import { Tally } from './household.js';
+import { type Journal, Tally } from './household.js';
 import { type Honest, rob, robSeed, runHonestly } from './robbery.js';
-import { poseAsOlderNode, type Theft } from './thefts.js';
+import type { Theft } from './thefts.js';
 
 test(`light-clients 5.3: the thefts of seed ${SECOND_SEED} are reported`, async () => {
   const [tally, tried] = [new Tally(), new Tally()];
@@ -26,7 +26,7 @@ const MISSED_ONCE = [
 
 test('light-clients 5.3: thefts that a home once missed are reported', async () => {
   for (const [seed, name] of MISSED_ONCE) {
-    const honest = await runHonestly(seed, true);
+    const honest = await runHonestly(seed, true, 9);
     const outcomes = [];
     for (const theft of honest?.thefts.filter((one) => one.name === name).slice(0, 3) ?? [])
       outcomes.push((await rob(honest as Honest, theft)).outcome);
@@ -34,16 +34,23 @@ test('light-clients 5.3: thefts that a home once missed are reported', async () 
   }
 });
 
-test('light-clients 5.3: a lock that an older node has hidden is reported later', async () => {
-  const honest = (await runHonestly(520078, true)) ?? assert.fail();
-  const theft = honest.thefts.find(({ name, index }) => name === 'lock' && index === 5);
-  const hidden = { ...(theft ?? assert.fail()), coverUp: poseAsOlderNode };
+const poseAsOlderNode = ({ locks, signed, ...journal }: Journal) => journal as Journal;
+
+test('light-clients 5.3: posing as an older node only delays an alarm', async () => {
+  const honest = (await runHonestly(5, true, 10)) ?? assert.fail();
+  const theft = honest.thefts.find(({ name, index }) => name === 'lock' && index === 6);
   // Less than the household's usual orders lock.
   Object.assign(honest.victim, { isWhole: false });
   Object.assign(honest.victim.random, { magnitude: () => 500n * honest.victim.cent });
   Object.assign(honest.victim.random, { chance: () => true });
-  const { outcome, home } = await rob(honest, hidden);
-  assert.deepEqual([outcome, home?.notices.at(-1)?.kind], ['notice', 'earlier']);
+  const robWith = (coverUp: (journal: Journal) => Journal) =>
+    rob(honest, { ...(theft ?? assert.fail()), coverUp });
+  const open = await robWith((journal) => journal);
+  assert.equal(open.outcome, 'alarm');
+  let poses = 2;
+  const { outcome, home } = await robWith((one) => (poses-- > 0 ? poseAsOlderNode(one) : one));
+  assert.deepEqual([outcome, home?.refusals], ['alarm', 2]);
+  assert.deepEqual(home?.alarms[0]?.subject, open.home?.alarms[0]?.subject);
 });
 
 /** Each rule needs a victim with money, at a place where nothing else catches the debit. */

@@ -5,6 +5,7 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { MONEY_MORE } from '../../../core/src/decimal.js';
 import type { AccountId } from '../../../core/src/ids.js';
 import { readLine } from '../../../core/src/line.js';
+import { NEWEST_VERSION, type Version } from '../../../core/src/rules.js';
 import type { FakeView } from '../../../node/test/fakeView.js';
 import { ARREARS, BALANCES } from '../../../state/src/schema.js';
 import { TOTALS } from '../../../state/src/totals/tables.js';
@@ -81,11 +82,17 @@ export interface Honest {
   readonly alarms: readonly string[];
 }
 
-export async function runHonestly(seed: number, isWhole = false): Promise<Honest | undefined> {
+/** A seed draws the same history only under the same `highestVersion`. */
+export async function runHonestly(
+  seed: number,
+  isWhole = false,
+  highestVersion: Version = NEWEST_VERSION,
+): Promise<Honest | undefined> {
   const history = drawHistory(seed, {
     injectsBugs: false,
     countersigns: false,
     length: HISTORY_BLOCKS,
+    highestVersion,
   });
   const random = createRandom(seed);
   const view = openView(history);

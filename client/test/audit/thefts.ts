@@ -277,8 +277,6 @@ export function listThefts(victim: Victim, view: FakeView, input: BlockInput, in
   return { built, thefts };
 }
 
-export const poseAsOlderNode = ({ locks, signed, ...journal }: Journal): Journal => journal;
-
 /** How a node can hide a theft in the journal, or give the home a reason to excuse it. */
 export function drawCoverUp(random: Random): (journal: Journal) => Journal {
   const label = random.pick(Object.keys(RULES));
@@ -296,9 +294,5 @@ export function drawCoverUp(random: Random): (journal: Journal) => Journal {
     (all) => [...all, ...all.map((one) => ({ ...moveBack(one), type: 'settlement', amount: '0' }))],
     (all) => all,
   ]);
-  const isOlder = random.chance(0.3);
-  return (journal) => ({
-    ...(isOlder ? poseAsOlderNode(journal) : journal),
-    changes: alter(journal.changes),
-  });
+  return (journal) => ({ ...journal, changes: alter(journal.changes) });
 }

@@ -161,6 +161,10 @@ export const NODE_CODES = {
     'The request or the response was not understood; the message says why.',
     'sender',
   ),
+  NODE_OUTDATED: code(
+    'The node runs an older release, which lacks what this program needs: update the node.',
+    'operator',
+  ),
   RPC_UNREACHABLE: code('No node responds at this address.', 'operator'),
   TIMEOUT: code('A program stopped waiting; what it had asked for may still happen.', 'sender'),
   HISTORY_PRUNED: code(

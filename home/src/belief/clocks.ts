@@ -21,7 +21,6 @@ export async function explainClocks(
 ): Promise<string> {
   const own = clock.wallAt(Math.max(0, Math.floor(clock.now())));
   const other = clock.wallAt(await readNodeClock(link, clock));
-  // A node of an earlier release does not have the method.
   if (Number.isNaN(new Date(other).getTime()))
     return `check the clock of this computer, which shows ${timeText(own)}`;
   if (Math.abs(own - other) <= CLOCK_BEHIND_MS)

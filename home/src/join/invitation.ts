@@ -1,11 +1,12 @@
 // Reads a household's invitation, and asks its node which community it leads to (joining 2, 3.1).
 import { z } from 'zod';
+import { present } from '../../../core/src/assert.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { INVITATION, type Invitation } from '../../../core/src/joining.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import { invitedIn } from '../../../rpc/src/client/inviting.js';
+import { requireCurrent } from '../../../rpc/src/client/outdated.js';
 
 export interface ReadInvitation {
   readonly invitation: Invitation;
@@ -28,7 +29,7 @@ const community = z.object({ name: z.string().max(200), storesReadings: z.boolea
 export type InvitingCommunity = z.output<typeof community>;
 
 /**
- * Returns undefined if the node is of a release that cannot say. Throws RPC_UNREACHABLE, and the
+ * Returns undefined for a malformed response. Throws RPC_UNREACHABLE, NODE_OUTDATED, and the
  * node's refusal: NOT_ADMITTED, INVITATION_USED, INVITATION_OVER.
  */
 export async function fetchCommunity(
@@ -41,10 +42,8 @@ export async function fetchCommunity(
   const { openLinks } = await import('../link/link.js');
   const { all, close } = await openLinks({ seed: invitation.secret, nodes: [node] });
   try {
-    return community.safeParse(await all[0]?.callAny('community', {})).data;
-  } catch (error) {
-    if (isUnknownMethod(error)) return undefined;
-    throw error;
+    const call = present(all[0], 'one node has one link').callAny('community', {});
+    return community.safeParse(await requireCurrent(node.name, 'community', call)).data;
   } finally {
     await close();
   }

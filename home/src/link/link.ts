@@ -142,7 +142,7 @@ class NodeLink implements Link {
   async #open(): Promise<Opened> {
     try {
       const stream = await this.#host.open(this.node);
-      // The node may have been updated or restored.
+      // The node may have been restored.
       this.witnesses.clear();
       const opened: Opened = { stream, ended: undefined };
       const end = (why: ProtocolError): void => {

@@ -5,7 +5,6 @@ import type { HomeEvents } from '../../../client/src/events.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_MAX_FINDING_BYTES, MAX_REPORTED_DIFFERENCES } from '../../../core/src/alarmLimits.js';
 import type { Clock } from '../../../rpc/src/client/clock.js';
-import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import type { ParamsOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { readIfThere } from '../folder/durable.js';
 import type { HomePaths } from '../folder/paths.js';
@@ -63,7 +62,6 @@ export class AlarmReport {
     this.#isSending = false;
   }
 
-  /** A node of 0.9.0 takes no reports, so there is nothing to retry soon. */
   async #send(isOn: boolean): Promise<boolean> {
     const { wallet, paths } = this.#options;
     try {
@@ -72,7 +70,7 @@ export class AlarmReport {
       return true;
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      return isUnknownMethod(error);
+      return false;
     }
   }
 }

@@ -88,13 +88,15 @@ export interface HomeStatus {
   readonly correction?: { readonly from: string; readonly to: string; readonly amount: string };
   /** Battery and car, where it plans any. */
   readonly devices?: readonly DeviceStatus[];
-  /** Absent in `sharing`, and in releases before 0.9.0. */
+  /** Absent in `sharing`. */
   readonly audit?: AuditStatus | undefined;
   /** Absent unless households countersign. */
   readonly confirmation?: (Confirmation & { readonly beginsAt?: string }) | undefined;
   /** The state that money and market were proven in. */
   readonly proved: { readonly height: string; readonly time: string } | null;
   readonly nodes: readonly { readonly name: string; readonly state: string }[];
+  /** The nodes that are too old for this program; absent if it has met none. */
+  readonly outdatedNodes?: readonly string[];
   /** Where programs of this machine ask the home. */
   readonly url: string | null;
 }
@@ -117,6 +119,7 @@ export function statusOf(options: StatusOptions): HomeStatus {
   const { name, account, home, isPaused, trading, nodes, events, url, meter, devices } = options;
   const { known, market } = trading;
   const { provedBalance: kept, outage } = options;
+  const outdatedNodes = nodes.filter((node) => node.isOutdated).map((node) => node.name);
   return {
     ...{ name, account, chain: home.name, isPaused },
     ...(outage && {
@@ -145,6 +148,7 @@ export function statusOf(options: StatusOptions): HomeStatus {
     confirmation: options.confirmation && addBeginning(home, options.confirmation),
     proved: known === undefined ? null : provedAt(home, known),
     nodes: nodes.map((node) => ({ name: node.name, state: stateOf(node) })),
+    ...(outdatedNodes.length > 0 && { outdatedNodes }),
     url: url ?? null,
   };
 }

@@ -120,16 +120,13 @@ const alarms = z.object({
         .enum(['home', 'operator'])
         .describe(
           'whose figures `settled` and `confirmed` are; home: it has verified the signatures',
-        )
-        .optional(),
+        ),
       missing: list(
         z.object({
           account: accountText('the household'),
           nickname: text('the name that it chose; empty: none'),
         }),
-      )
-        .describe('the known neighbours who have not signed for two days')
-        .optional(),
+      ).describe('the known neighbours who have not signed for two days'),
     })
     .describe('absent unless households countersign')
     .optional(),

@@ -64,7 +64,14 @@ export interface DemoConfirmation extends Confirmation {
   readonly periodsConfirmed?: number;
 }
 
-const NOTHING_CONFIRMED: Confirmation = { neighbours: 0, signers: 0, settled: 0, confirmed: 0 };
+const NOTHING_CONFIRMED: Confirmation = {
+  neighbours: 0,
+  signers: 0,
+  settled: 0,
+  confirmed: 0,
+  countedBy: 'operator',
+  missing: [],
+};
 
 interface Home {
   readonly wallet: Wallet;

@@ -14,6 +14,7 @@ import { loadOptions } from '../../../node/src/config.js';
 import { readTokens } from '../../../node/src/query/tokens.js';
 import { chooseFetch } from './localFetch.js';
 import { clientOfHome, isHome } from './ownHome.js';
+import { refuseOutdated } from './refuseOutdated.js';
 import { retryWhenBusy } from './retryWhenBusy.js';
 import { readText } from '../../../formats/src/files/read.js';
 import { networkPaths, readJson } from './networkPaths.js';
@@ -88,7 +89,7 @@ export function openClient(options: NodeOptions): RpcClient {
 
 /** A client that waits while the node is busy. */
 export const connectTo = (address: NodeAddress): RpcClient =>
-  retryWhenBusy(createClient(address, chooseFetch(address.url)));
+  refuseOutdated(retryWhenBusy(createClient(address, chooseFetch(address.url))));
 
 /** The node that the options name. Throws USAGE, NOT_FOUND, FILE_FORMAT. */
 export function addressOf(options: NodeOptions): NodeAddress {

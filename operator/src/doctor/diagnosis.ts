@@ -18,16 +18,7 @@ function localise({ code, detail }: Why['causes'][number]): Why['causes'][number
   return { code, detail: convertTimes(named, timeZone) };
 }
 
-/** A node of release 0.9.0 or earlier has no diagnosis, and ends its causes with what it awaits. */
-export function readDiagnosis({ diagnosis, blocked, causes }: Why): ReadDiagnosis {
-  if (diagnosis === undefined) {
-    const summary = blocked ? 'no block is being made' : 'blocks are being made';
-    return {
-      isStopped: blocked,
-      summary,
-      causes: causes.length > 1 ? causes.slice(0, -1) : blocked ? causes : [],
-    };
-  }
+export function readDiagnosis({ diagnosis }: Why): ReadDiagnosis {
   const { state, summary, cause, others, notices } = diagnosis;
   const isStopped = state === 'halted' || state === 'cut off';
   return {

@@ -1,6 +1,7 @@
 // A node that runs knows best how it is: what `busbar status` and `busbar why` say, and who the
 // validators are by now.
 import { type ResultOf, type RpcClient } from '../../../rpc/src/client/typedClient.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { MIN_TOLERANT_SET } from '../../../core/src/validators.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { addressIn, connectTo } from '../connection/client.js';
@@ -9,7 +10,6 @@ import { readDiagnosis } from './diagnosis.js';
 import { type Finding, fault, warning } from './finding.js';
 import { judgeNetwork, type NetworkVerdict } from './network.js';
 import { DAY_MS } from '../../../core/src/time.js';
-import { type NodeRetention, fetchRetention } from '../../../rpc/src/client/retention.js';
 
 export interface Running {
   readonly status: ResultOf<'node_status'>;
@@ -21,14 +21,14 @@ export interface Running {
   readonly keptDays?: number;
   readonly layout?: string | undefined;
   readonly ties: ResultOf<'tie_list'>['ties'];
-  /** Absent for a node of a release that cannot survey its network. */
+  /** Absent if the token may not survey the network. */
   readonly network?: NetworkVerdict | undefined;
 }
 
 /** A node that is up answers at once, also where it has much to do. */
 const PATIENCE_MS = 10_000;
 
-/** undefined: nothing answers there, or what answers is no node. */
+/** undefined: nothing answers there, or what answers is no node. Throws NODE_OUTDATED. */
 export async function askRunning(config: string): Promise<Running | undefined> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<undefined>((resolve) => {
@@ -40,7 +40,8 @@ export async function askRunning(config: string): Promise<Running | undefined> {
     // The survey waits for ports that do not answer, so it has no part in the time limit.
     const survey = running && (await client.call('node_network', {}).catch(() => undefined));
     return running && { ...running, network: survey && judgeNetwork(survey.machines) };
-  } catch {
+  } catch (error) {
+    if (error instanceof ProtocolError && error.code === 'NODE_OUTDATED') throw error;
     return undefined;
   } finally {
     clearTimeout(timer);
@@ -61,16 +62,14 @@ async function ask(client: RpcClient): Promise<Running> {
       suspended: at === 'suspended',
     }),
   );
-  // The running node may be of a release without ties.
-  const { ties } = await client.call('tie_list', {}).catch(() => ({ ties: [] }));
+  const { ties } = await client.call('tie_list', {});
   const { layout } = await client.call('chain_parameters', {});
-  const kept = await fetchRetention(client);
-  const keptDays = kept === undefined ? 0 : computeKeptDays(kept);
+  const keptDays = computeKeptDays(await client.call('chain_retention', {}));
   return { status, why, seats, homes: Number(homes), layout, ties, keptDays };
 }
 
 /** What is still needed, such as a month without invoices, prolongs the retention. */
-function computeKeptDays({ days, due, hold, firstTime }: NodeRetention): number {
+function computeKeptDays({ days, due, hold, firstTime }: ResultOf<'chain_retention'>): number {
   const heldMs = Number(firstTime) < Number(due) ? Number(due) - Number(hold.since) : 0;
   return Number(days) + Math.max(0, heldMs) / DAY_MS;
 }
@@ -99,7 +98,7 @@ export const runningFindings = (running: Running): readonly Finding[] => [
 ];
 
 export const hasOutage = ({ why }: Running): boolean =>
-  readDiagnosis(why).isStopped || why.diagnosis?.cause?.code === 'missing';
+  readDiagnosis(why).isStopped || why.diagnosis.cause?.code === 'missing';
 
 function listNetworkFindings(running: Running): readonly Finding[] {
   const { network, seats } = running;

@@ -5,9 +5,7 @@ import { EXPORT_PART_ROWS } from '../../../core/src/limits.js';
 import { readLine } from '../../../core/src/line.js';
 import { asHash } from '../../../core/src/hash.js';
 import { MARKET_PARAMS } from '../../../core/src/markets.js';
-import { supports } from '../../../core/src/rules.js';
 import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
-import { isUnknownMethod } from '../../../rpc/src/client/http.js';
 import type { ResultOf, RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { toldBy } from '../../../bills/src/statement/known.js';
 import { findZone } from '../../../bills/src/calendar.js';
@@ -24,7 +22,6 @@ import { Part } from './part.js';
 import { EVENT_KINDS, RowMaker } from './rows.js';
 import { NEWEST_FORMAT, type TableName } from './tables.js';
 import { timeOf } from '../chainTime.js';
-import { fetchRetention } from '../../../rpc/src/client/retention.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 type Caller = Pick<RpcClient, 'call'>;
@@ -67,14 +64,14 @@ export async function exportParquet(client: Caller, options: ExportOptions): Pro
     try {
       const saved = readState(dir);
       if (saved !== undefined) await checkContinues(client, saved, { ...options, parameters });
-      const kept = await fetchRetention(client);
-      const first = Number(kept?.days) > 0 ? kept?.firstHeight : undefined;
+      const kept = await client.call('chain_retention', {});
+      const first = Number(kept.days) > 0 ? kept.firstHeight : undefined;
       const state =
         saved ?? createState({ ...options, fromHeight: fromHeight ?? first }, parameters);
       const result = await copyEvents(client, state, { ...options, parameters });
       if (first === undefined || state.fromHeight === '1') return result;
       const time =
-        kept?.firstHeight === state.fromHeight
+        kept.firstHeight === state.fromHeight
           ? ` of ${timeOf({ parameters }, kept.firstTime)}`
           : '';
       const note = `the tables begin with block ${state.fromHeight}${time}`;
@@ -137,8 +134,6 @@ async function readTip(client: Caller, height: string): Promise<ExportState['tip
 }
 
 function explainRefusal(error: unknown): never {
-  if (isUnknownMethod(error))
-    throw new ProtocolError('RPC_FAULT', "the node's release cannot export: upgrade the node");
   if (!(error instanceof ProtocolError)) throw error;
   const { code, message, data } = error;
   const later = `, or export into a new folder with --from-height ${data.from}`;
@@ -151,9 +146,7 @@ function explainRefusal(error: unknown): never {
 
 function readPage(client: Caller, { markets, version }: Parameters, cursor: string) {
   const needsPayments = markets.some(({ mechanism }) => hasTrait(mechanism, 'sharesByMeter'));
-  // The node of an earlier release refuses a kind that it does not know.
-  const ties = supports(Number(version), 'tie') ? (['tie'] as const) : [];
-  const kinds = [...EVENT_KINDS, ...ties];
+  const kinds = [...EVENT_KINDS, 'tie' as const];
   const payments = needsPayments
     ? { kinds: [...kinds, 'entry' as const], entryType: 'energy' }
     : { kinds };

@@ -18,14 +18,10 @@ export interface Asked extends Pick<RpcClient, 'call'> {
   readonly witnesses?: LeafCache | undefined;
 }
 
-/** Gets leaves with less traffic (light-clients 4.8). Undefined: the node cannot give them so. */
+/** Gets leaves with less traffic (light-clients 4.8). */
 export interface LeafCache {
   findLeaf(height: bigint, key: LeafKey): GivenLeaf | undefined;
-  fetchLeaves(
-    node: Asked,
-    height: bigint,
-    keys: readonly LeafKey[],
-  ): Promise<readonly GivenLeaf[] | undefined>;
+  fetchLeaves(node: Asked, height: bigint, keys: readonly LeafKey[]): Promise<readonly GivenLeaf[]>;
 }
 
 /** The methods in which a client names the header that it trusts. */
@@ -110,7 +106,7 @@ const TRANSIENT: ReadonlySet<string> = new Set(['RPC_UNREACHABLE', 'RPC_LIMIT', 
 
 /**
  * Requests what the history of `newer` holds at a height. Undefined: the node does not show it, as
- * one that began from a snapshot or is older than 0.7.0 cannot.
+ * one that began from a snapshot cannot.
  */
 export async function fetchHistoryProof(
   link: Asked,
@@ -180,8 +176,7 @@ export async function askLeaves(
   height: bigint,
   keys: readonly LeafKey[],
 ): Promise<readonly GivenLeaf[]> {
-  const cached = await link.witnesses?.fetchLeaves(link, height, keys);
-  if (cached !== undefined) return cached;
+  if (link.witnesses !== undefined) return link.witnesses.fetchLeaves(link, height, keys);
   const asked = keys.map(({ kind, key }) => ({ kind: String(kind), key: toHex(key) }));
   const { leaves } = await link.call('light_leaves', { height: String(height), leaves: asked });
   return readAnswer(link, () =>

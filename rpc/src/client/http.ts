@@ -50,7 +50,6 @@ export function errorOf({ code, message, data = {} }: Fault): ProtocolError {
   });
 }
 
-/** Nodes of earlier releases do not have each method: that is no failure. */
 export const isUnknownMethod = (error: unknown): boolean =>
   error instanceof ProtocolError && error.data.isUnknownMethod === true;
 

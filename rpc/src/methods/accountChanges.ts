@@ -205,12 +205,8 @@ export const accountChangeMethods = {
     }),
     result: stated({
       changes: list(change),
-      locks: list(lock).describe('absent in release 0.9.0').optional(),
-      signed: list(signedTx)
-        .describe(
-          "the household's orders, listings, mandates and payments; absent in release 0.9.0",
-        )
-        .optional(),
+      locks: list(lock),
+      signed: list(signedTx).describe("the household's orders, listings, mandates and payments"),
       correctedMs: list(integer('chain ms')).describe(
         "the times of the meter's readings that a centre has sent a correction for",
       ),

@@ -13,11 +13,10 @@ const identity = {
   publicKey: bytes("the centre's signing key", 32),
 };
 
-/** Nodes of earlier releases send neither list. */
 export const centreFields = {
-  centres: list(z.object({ ...identity, name: text('name of the centre') }))
-    .describe('the present centres in their order, whatever height was requested')
-    .optional(),
+  centres: list(z.object({ ...identity, name: text('name of the centre') })).describe(
+    'the present centres in their order, whatever height was requested',
+  ),
   formerCentres: list(
     z.object({
       ...identity,
@@ -26,9 +25,7 @@ export const centreFields = {
       time: integer('time of that block, chain ms'),
       gridKey: bytes("the grid's new key, if the handover replaced it", 32).optional(),
     }),
-  )
-    .describe('centres whose role the validators have given to another key')
-    .optional(),
+  ).describe('centres whose role the validators have given to another key'),
 };
 
 export function listCentres(view: NodeView) {

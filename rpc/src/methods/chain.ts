@@ -108,7 +108,7 @@ export const chainMethods = {
       consensus: named<number | boolean>('named as in parameters.md'),
       markets: list(marketConfig),
       paramsRoot: hash('of the parameters, as in headers'),
-      layout: z.enum(LAYOUTS).describe('how the state is held; absent: tree').optional(),
+      layout: z.enum(LAYOUTS).describe('how the state is held'),
       layoutSwitch: z
         .object({
           moved: count('accounts that the switch has dealt with'),

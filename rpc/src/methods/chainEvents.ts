@@ -24,7 +24,7 @@ const question = z.strictObject({
   entryTypes: z
     .array(text('type of a journal entry'))
     .max(MAX_ENTRY_TYPES)
-    .describe('like `entryType`, for several types; nodes of 0.7.0 and earlier refuse it')
+    .describe('like `entryType`, for several types')
     .optional(),
   cursor: cursor.describe('a height, or the `next` of a previous page; default: 1').optional(),
 });

@@ -39,5 +39,5 @@ export const diagnosis = z
     ).nullable(),
     blockTime: integer('time of the newest final block, chain ms'),
   })
-  .describe("the chain's state as this node sees it; absent before release 0.10.0");
+  .describe("the chain's state as this node sees it");
 export type Diagnosis = z.output<typeof diagnosis>;

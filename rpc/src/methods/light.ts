@@ -46,7 +46,7 @@ const ancestor = z.object({
 export const lightMethods = {
   light_path: method({
     scope: 'read',
-    // A home of 0.9.0 also proves that the newest header continues the one that it trusted.
+    // A home may also have to prove that the newest header continues the one that it trusted.
     precedesReveal: ({ toHeight, ancestorHeight }) =>
       toHeight === undefined || ancestorHeight !== undefined,
     household: true,

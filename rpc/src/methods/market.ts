@@ -70,9 +70,9 @@ export const marketMethods = {
       markets: list(
         marketConfig.extend({
           homes: count('number of enrolled homes'),
-          terms: list(marketTerms)
-            .describe('market parameters in force, and those approved for later')
-            .optional(),
+          terms: list(marketTerms).describe(
+            'market parameters in force, and those approved for later',
+          ),
           hasHadMeters: flag('false: its parameters may change without notice').optional(),
         }),
       ),

@@ -62,7 +62,7 @@ export const nodeMethods = {
             .describe('the approved upgrade; null: there is none'),
         })
         .describe("the chain's rules version"),
-      layout: z.enum(LAYOUTS).describe('how the state is held; absent: tree').optional(),
+      layout: z.enum(LAYOUTS).describe('how the state is held'),
       roles: list(text('names')).describe("roles of the node's key on the chain"),
       height: z.object({
         final: integer('height of the newest final block'),
@@ -181,7 +181,7 @@ export const nodeMethods = {
     params: none,
     result: stated({
       blocked: flag('whether block production has stopped'),
-      diagnosis: diagnosis.optional(),
+      diagnosis,
       causes: list(cause).describe('everything found, of which one outage can give several'),
       notes: list(
         z.object({ code: text('subject of the note'), detail: text('human-readable explanation') }),

@@ -159,17 +159,13 @@ export const priceMethods = {
           retail: integer('retail price per kWh'),
           feedIn: integer('feed-in price per kWh'),
         }),
-      )
-        .describe('one entry for each change, oldest first; missing on nodes of 0.6.0 and earlier')
-        .optional(),
+      ).describe('one entry for each change, oldest first'),
       sharingPrices: list(
         z.object({
           from: integer('the first returned period that has this price'),
           price: integer('price of shared energy per kWh; null: there is no pool').nullable(),
         }),
-      )
-        .describe('one entry for each change, oldest first; missing on nodes of 0.8.0 and earlier')
-        .optional(),
+      ).describe('one entry for each change, oldest first'),
     }),
     run: pricesView,
     forHomes: 'same',

@@ -158,19 +158,6 @@ test('a payout that a node leaves out stands on the page as another change', asy
   );
 });
 
-test('a node of release 0.9.0, which cannot filter, gives the same statement', async () => {
-  const honest = clientOf(days.view).call as (name: string, params: object) => Promise<object>;
-  const call = (name: string, params: object): Promise<object> =>
-    'movements' in params
-      ? Promise.reject(new ProtocolError('RPC_FAULT', 'movements: unknown parameter'))
-      : honest(name, params);
-  for (const day of DAYS)
-    assert.deepEqual(
-      await days.build(day, 'shade', { call } as unknown as Caller),
-      await days.build(day),
-    );
-});
-
 test('without the journal, the marks still prove both balances', async () => {
   const honest = clientOf(days.view).call as (name: string, params: unknown) => Promise<object>;
   const call = (name: string, params: unknown): Promise<object> =>

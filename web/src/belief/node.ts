@@ -4,15 +4,15 @@ import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import { repeatWhileBusy } from '../../../rpc/src/client/busy.js';
 import { type Asked, isFalse } from '../../../rpc/src/client/given.js';
 import { type ErrorCode, type ErrorData, ProtocolError } from '../../../core/src/errors.js';
-import { NO_METHOD } from '../source/wire.js';
 import type { Place } from './messages.js';
+import { NO_METHOD } from '../source/wire.js';
 
 interface Reply {
   readonly result?: { readonly toldBy?: unknown };
   readonly error?: {
     readonly code: number;
     readonly message: string;
-    readonly data?: ErrorData & { readonly isUnknownMethod?: unknown };
+    readonly data?: ErrorData;
   };
 }
 
@@ -39,8 +39,7 @@ export function nodeAt(place: Place): Asked {
     const toldBy = error?.data?.toldBy ?? result?.toldBy;
     node.name = typeof toldBy === 'string' ? toldBy : place.name;
     if (error === undefined) return result;
-    const isUnknown = error.code === NO_METHOD || error.data?.isUnknownMethod === true;
-    const named = isUnknown ? 'NOT_SUPPORTED' : (code ?? 'RPC_FAULT');
+    const named = code ?? (error.code === NO_METHOD ? 'NODE_OUTDATED' : 'RPC_FAULT');
     throw new ProtocolError(
       named as ErrorCode,
       error.message,
@@ -69,6 +68,7 @@ const INNOCENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'FROM_FUTURE',
   'UNKNOWN_VERSION',
   'NOT_SUPPORTED',
+  'NODE_OUTDATED',
   'TRUST_EXPIRED',
 ]);
 

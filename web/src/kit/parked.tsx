@@ -7,7 +7,7 @@ const ParkedNotice = defer(async () => (await import('./parkedNotice.js')).Parke
 
 const POLL_MS = 10_000;
 
-/** Draws nothing on an error: nodes of earlier releases lack the method, and park nothing. */
+/** The page's frame reports a node that does not respond, or is outdated. */
 export function Parked() {
   const parked = useTold('market_parked', {}, POLL_MS).value?.value;
   return <div role="status">{parked?.periods[0] && <ParkedNotice of={parked} />}</div>;

@@ -31,7 +31,7 @@ export function listPricePoints(
   told: ResultOf<'market_prices'>,
   lengthMs: number,
 ): readonly Point[] {
-  const changes = new Map(told.gridPrices?.map((one) => [Number(one.from), one]));
+  const changes = new Map(told.gridPrices.map((one) => [Number(one.from), one]));
   let grid: Point['grid'];
   const points = told.prices.map((at, i) => {
     grid = changes.get(Number(told.from) + i) ?? grid;

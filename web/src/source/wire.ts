@@ -1,2 +1,2 @@
-/** Of JSON-RPC: a node of an earlier release, or one that trades for nobody, lacks some methods. */
+/** Of JSON-RPC: a node lacks a home's methods, and a home those for operators. */
 export const NO_METHOD = -32601;

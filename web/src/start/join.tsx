@@ -23,7 +23,7 @@ function readRegister(typed = ''): string {
   return printFixed(BigInt(wattHours ?? 0), WH_DECIMALS);
 }
 
-/** A node of an earlier release does not say which notice applies, so both are shown. */
+/** A used invitation no longer says which notice applies, so both are shown. */
 function Privacy({ community }: Inspected): JSX.Element {
   const text = words().join;
   return (

@@ -52,7 +52,7 @@ async function allLines(asked: { market: string; period: string }): Promise<Line
   return { ...first, lines };
 }
 
-/** The program of a home does not know the question, nor does an older node. */
+/** The program of a home does not know the question. */
 async function findingsIfAny(): Promise<readonly Finding[]> {
   if (who.value?.mayOperate !== true) return [];
   try {

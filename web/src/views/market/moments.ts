@@ -35,8 +35,6 @@ interface MomentSources {
   readonly periods: readonly MyPeriod[];
   readonly periodMs: number;
   readonly hasBids: boolean;
-  /** The running period's parameters, for older nodes that do not list the prices. */
-  readonly params: Readonly<Record<string, unknown>>;
 }
 
 /** Less than this is shown as 0.00 kWh. */
@@ -57,13 +55,12 @@ function computeOwnPart(period: MyPeriod): OwnPart {
 }
 
 export function listMoments(sources: MomentSources): Moment[] {
-  const { prices, periods, periodMs, hasBids, params } = sources;
-  const usual = { price: !hasBids || params.residualSharing === true ? params.price : null };
+  const { prices, periods, periodMs, hasBids } = sources;
   return prices.prices.map((traded, i) => {
     const period = Number(prices.from) + i;
     const hasBegun = ({ from }: { readonly from: string }): boolean => Number(from) <= period;
-    const grid = prices.gridPrices?.findLast(hasBegun) ?? params;
-    const shared = (prices.sharingPrices?.findLast(hasBegun) ?? usual).price;
+    const grid = prices.gridPrices.findLast(hasBegun);
+    const shared = prices.sharingPrices.findLast(hasBegun)?.price ?? null;
     const own = periods.find(({ start }) => Number(start) === period * periodMs);
     return {
       period,
@@ -71,8 +68,8 @@ export function listMoments(sources: MomentSources): Moment[] {
       endMs: (period + 1) * periodMs,
       traded: hasBids && traded !== null ? Number(traded) : undefined,
       shared: shared === null ? undefined : Number(shared),
-      retail: Number(grid.retail),
-      feedIn: Number(grid.feedIn),
+      retail: Number(grid?.retail),
+      feedIn: Number(grid?.feedIn),
       own: own && computeOwnPart(own),
     };
   });

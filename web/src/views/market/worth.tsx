@@ -17,7 +17,6 @@ import {
   type PriceName,
   VISIBLE_WH,
 } from './moments.js';
-import { useParams } from './periodParams.js';
 import { Prices } from './prices.js';
 import type { Market, OfMarket } from './props.js';
 import { useLast } from './time.js';
@@ -47,13 +46,12 @@ export function Worth({ market, account, nowMs }: OfMarket): JSX.Element | null 
   const running = Math.floor(nowMs / periodMs);
   const span = { market: market.id, periods: String(PAST + AHEAD), to: String(running + AHEAD) };
   const told = useLast(useTold('market_prices', span).value);
-  const params = useLast(useParams(market.id, running));
   const periods = useOwnPeriods(market, running);
   const phase = useTold('market_period', { market: market.id, period: String(running + 1) }).value
     ?.value.phase;
-  if (told === undefined || params === undefined || periods === undefined) return null;
+  if (told === undefined || periods === undefined) return null;
   const hasBids = !hasTrait(market.mechanism, 'sharesByMeter');
-  const moments = listMoments({ prices: told.value, periods, periodMs, hasBids, params });
+  const moments = listMoments({ prices: told.value, periods, periodMs, hasBids });
   const say = worthWords();
   const renderPeriod = (moment: Moment): JSX.Element => {
     const isNow = moment.period === running;

@@ -34,31 +34,29 @@ export function OperateView() {
   const onlySharing = isOnlySharing();
   const waiting = invitations.filter(({ state }) => state === 'waiting');
   const node = status.value?.value;
-  const diagnosis = why.value?.value.diagnosis;
   const signers = useTold('chain_signers', {}, SIGNERS_MS).value?.value;
   // The last state that the node reported may be wrong by now.
   if (['AWAY', 'RPC_UNREACHABLE'].includes(why.trouble?.code ?? ''))
     return <Lead isWords>{healthWords().states.silent}</Lead>;
   if (node === undefined || clock === undefined || why.value === undefined)
     return <Trouble of={status.trouble ?? why.trouble} />;
+  const { diagnosis } = why.value.value;
   const ageS = Math.max(0, (clock.now() - Number(node.time)) / clock.rate / 1000);
   const { well, needs, lastBlock } = operateWords();
   // The frame shows the home's warnings, and the nodes that failed verification, above this view.
-  const notices = diagnosis?.notices ?? [];
+  const { notices } = diagnosis;
   const count = notices.length + waiting.length + attention.value.length + liars.value.length;
   const calm = count > 0 ? needs({ count }) : well;
-  // A node of release 0.9.0 has no diagnosis.
-  const plain = why.value.value.blocked && !diagnosis ? healthWords().states.halted : calm;
   return (
     <>
       <Trouble of={status.trouble} />
-      <Lead isWords>{diagnosis?.cause ? describeState(diagnosis) : plain}</Lead>
+      <Lead isWords>{diagnosis.cause ? describeState(diagnosis) : calm}</Lead>
       <p class="quiet">
         <BlockMention height={node.height.final}>
           {lastBlock({ seconds: whole(ageS), height: node.height.final })}
         </BlockMention>
       </p>
-      {diagnosis && <Causes diagnosis={diagnosis} />}
+      <Causes diagnosis={diagnosis} />
       <ParkedSteps />
       <p class="field">
         <a href={hrefOf('explorer')}>{operateWords().explorer}</a>

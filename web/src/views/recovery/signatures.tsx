@@ -39,7 +39,7 @@ function MissingNeighbour({ account, nickname }: NamedNeighbour): JSX.Element {
 }
 
 export function Signatures(confirmation: Confirmation): JSX.Element {
-  const { neighbours, settled, countedBy, beginsMs, missing = [] } = confirmation;
+  const { neighbours, settled, countedBy, beginsMs, missing } = confirmation;
   const say = words();
   const counted = countedBy === 'home' ? say.verified : say.told;
   const periods = settled > 0 && counted(confirmation);
