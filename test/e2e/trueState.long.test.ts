@@ -150,7 +150,7 @@ async function checkValidator(name: Name, truth: Truth): Promise<void> {
     const [summary, ...causes] = (await own.run('why'))
       .trim()
       .split('\n')
-      .filter((line) => !WAITING.test(line));
+      .filter((line) => !WAITING.test(line) && !line.startsWith('busbar: CHECK_FAILED'));
     return {
       summary,
       notes: truth.state === 'wrong clock' ? causes.map(() => []) : causes.map(listNamed),

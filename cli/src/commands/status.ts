@@ -2,22 +2,27 @@
 import type { Command } from 'commander';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
-import { readDiagnosis } from '../../../operator/src/doctor/diagnosis.js';
-import { printJson, printLine } from '../../../platform/src/print.js';
+import { hasStopped, readDiagnosis } from '../../../operator/src/doctor/diagnosis.js';
+import { printJson, printLine, ReportedFailure } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 
 interface StatusOptions extends NodeOptions {
   readonly json?: boolean;
 }
 
+const EXIT_HELP = `
+Exit status: 0 if the node gets blocks or is catching up; 1 if the chain has halted, or the node is
+cut off, cannot catch up, or does not respond.
+`;
+
 export function register(program: Command): void {
   withNode(program.command('status'))
     .option('--json', 'one JSON document on stdout')
-    .addHelpText('after', '\nExample:\n  $ busbar status --dir ./net --node v1')
+    .addHelpText('after', `${EXIT_HELP}\nExample:\n  $ busbar status --dir ./net --node v1`)
     .action(status);
   withNode(program.command('why'))
     .option('--json', 'one JSON document on stdout')
-    .addHelpText('after', '\nExample:\n  $ busbar why --dir ./net --node v1')
+    .addHelpText('after', `${EXIT_HELP}\nExample:\n  $ busbar why --dir ./net --node v1`)
     .action(why);
 }
 
@@ -26,7 +31,13 @@ const WHY = ': run busbar why for details';
 
 async function status(options: StatusOptions): Promise<void> {
   const s = await openClient(options).call('node_status', {});
-  if (options.json === true) return printJson(s);
+  if (options.json === true) printJson(s);
+  else await printStatus(s, options);
+  if (hasStopped(s.trouble, s.degraded))
+    throw new ReportedFailure('CHECK_FAILED', `no blocks reach this node (${s.trouble})${WHY}`);
+}
+
+async function printStatus(s: ResultOf<'node_status'>, options: StatusOptions): Promise<void> {
   printLine(`${s.name} (${s.roles.join(', ')}) ${s.version}`);
   printLine(`chain      ${s.chainId}`);
   printLine(`final      ${s.height.final}  ${s.finalHash}`);
@@ -67,7 +78,13 @@ const IN_ROUND = /^(proposal|execution|committeeCertificate|prevotes|precommits|
 
 async function why(options: StatusOptions): Promise<void> {
   const result = await openClient(options).call('node_why', {});
-  if (options.json === true) return printJson(result);
+  if (options.json === true) printJson(result);
+  else await printWhy(result, options);
+  if (readDiagnosis(result).isStopped)
+    throw new ReportedFailure('CHECK_FAILED', 'no blocks reach this node: see the causes above');
+}
+
+async function printWhy(result: ResultOf<'node_why'>, options: StatusOptions): Promise<void> {
   const { isStopped, summary, causes } = readDiagnosis(result);
   printLine(summary);
   await printFirstBlock(options);

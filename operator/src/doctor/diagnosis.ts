@@ -18,12 +18,22 @@ function localise({ code, detail }: Why['causes'][number]): Why['causes'][number
   return { code, detail: convertTimes(named, timeZone) };
 }
 
+/** With one of these, a node that is behind does not catch up by itself. */
+const STOPS_SYNC = new Set(['UNKNOWN_VERSION', 'HISTORY_PRUNED', 'OWN_FAULT', 'STEP_SUCCEEDS']);
+
+/** Whether no blocks reach a node, by its state and the codes of its faults. */
+export const hasStopped = (state: string | undefined, codes: readonly string[]): boolean =>
+  state === 'halted' ||
+  state === 'cut off' ||
+  (state === 'behind' && codes.some((code) => STOPS_SYNC.has(code)));
+
 export function readDiagnosis({ diagnosis }: Why): ReadDiagnosis {
   const { state, summary, cause, others, notices } = diagnosis;
-  const isStopped = state === 'halted' || state === 'cut off';
+  const faults = [...(cause ? [cause] : []), ...others];
+  const codes = faults.map(({ code }) => code);
   return {
-    isStopped,
+    isStopped: hasStopped(state, codes),
     summary,
-    causes: [...(cause ? [cause] : []), ...others, ...notices].map(localise),
+    causes: [...faults, ...notices].map(localise),
   };
 }

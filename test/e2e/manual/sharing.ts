@@ -152,7 +152,7 @@ export async function repairClock(centre: Computer, code: string): Promise<Compu
   });
   setClock(0);
   await waitForCode(centre.dir, 'CHAIN_AHEAD');
-  await centre.type('troubleshooting: why', /CHAIN_AHEAD.*clock repair/s);
+  await centre.type('troubleshooting: why', /CHAIN_AHEAD.*clock repair/s, { status: 1 });
   await centre.openConsole();
   await centre.site.call('backups_setEncryption', { code });
   const laptop = await moveByDownload(centre, 'laptop', code);
