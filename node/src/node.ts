@@ -280,7 +280,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   });
   const links: OpenLinks = holdFrames(opened, base.store);
   const pulse = new Pulse({ ...base, ...options, links, peerClocks, clockGuard });
-  const heralds = new Heralds({ ...base, ...options, links, pulse });
+  const heralds = new Heralds({ ...base, ...options, links });
   const otherChains = new OtherChains({
     ...{ ...base, links, log: options.log, chainId: options.genesis.chainId },
     nameOf: peerNames(options.genesis, () => base.executor.world()),

@@ -20,7 +20,6 @@ function judge(links: string, changes: Record<string, Partial<MachineView>> = {}
     isCentre: name === 'a',
     isValidator: name <= 'd',
     isOnline: links.includes(name),
-    isOutdated: false,
     hold: null,
     peerPort: null,
     homesPort: name === 'a' ? OPEN : null,
@@ -56,8 +55,7 @@ test('a validator that is off or cannot vote has used up the one failure', () =>
   assert.equal(judge(TWO_HUBS, { c: { hold: 'SIGN_STATE' } }), 'nothing nothing all nothing');
 });
 
-test('a full node can be the second hub, unless its release has no relay', () => {
+test('a full node can be the second hub', () => {
   const links = `${STAR} ea eb ec ed`;
   assert.equal(judge(links, { e: { homesPort: OPEN } }), 'all all all all all');
-  assert.equal(judge(links, { e: { isOutdated: true } }), 'nothing all all all all');
 });

@@ -38,8 +38,7 @@ class Street {
   readonly #later: (() => void)[] = [];
   nowMs = 0;
 
-  /** `tip`: where its only peer is. */
-  node(who?: Person, tip = 0n): Heralds {
+  node(who?: Person): Heralds {
     const { chain } = this;
     const send = (_peer: PublicKey, _frame: number, bytes: Uint8Array): boolean =>
       this.sent.push(decode(beaconMessage, bytes, { maxBytes: 1000 })) > 0;
@@ -51,7 +50,6 @@ class Street {
         world: () => chain.world(),
       },
       links: { connected: () => [person('peer').key], send },
-      pulse: { tipOf: () => tip },
       timers: { after: (_ms, action) => (this.#later.push(action), () => undefined) },
       clock: { monotonicMs: () => this.nowMs },
       ...(who && { beaconKey: beaconKeyOf(who.seed) }),
@@ -95,20 +93,6 @@ test('consensus 4.5b: the herald tells its value, and others take no other one',
   assert.deepEqual(built.block.head.beaconProof, told.value);
   other.final();
   assert.equal(other.next, undefined);
-});
-
-test('who is still before the upgrade to version 5 gets no value of a herald', () => {
-  const street = new Street();
-  const { chain, sent } = street;
-  chain.block(1000n);
-  const { at } = chain;
-  const upgrade = { from: 4, to: 5, height: 1n, markets: [] } as const;
-  chain.at = { ...at, chain: { ...at.chain, upgrades: [upgrade] } };
-  for (const tip of [0n, 1n]) {
-    for (const who of VALIDATORS) street.node(who, tip).opened();
-    street.run();
-    assert.equal(sent.length, Number(tip));
-  }
 });
 
 test('validators get beacon keys by themselves, and are heralds with them', async () => {

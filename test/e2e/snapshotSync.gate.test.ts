@@ -183,7 +183,7 @@ test('a node that has lost its store, but not its sign-state, takes no snapshot'
 const altered = snapshot.map((byte, i) => (i === 40 ? byte ^ 1 : byte));
 const stranger = { ...present(genesis.validators[0], 'one'), publicKey: person('other').key };
 for (const [what, answerSnapshot, expected] of [
-  ['runs a release without snapshots', undefined, /older version/],
+  ['offers no snapshot', undefined, /no snapshot to offer/],
   ['cannot make a snapshot', () => new Uint8Array(0), /no snapshot to offer/],
   ['offers an altered snapshot', () => offer(altered), /damaged or was altered/],
   ['always loses the link', () => assert.fail('the link broke'), /the link broke/],

@@ -6,20 +6,16 @@ import { equalBytes, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import type { Header } from '../../../core/src/header.js';
 import type { PublicKey } from '../../../core/src/ids.js';
-import { supports } from '../../../core/src/rules.js';
 import { heraldAfter, isValueOf } from '../../../state/src/beacon/herald.js';
 import { HERALD, type Herald } from '../../../state/src/beacon/tables.js';
 import type { Executor } from '../engine/executor.js';
 import type { Links, NodeClock, Timers } from '../ports.js';
-import type { Pulse } from '../sync/pulse.js';
 import type { SignatureMemory } from '../engine/signatures.js';
 import { beaconMessage, type BeaconWire, FRAMES } from '../net/wire.js';
 
 export interface HeraldNeeds {
   readonly executor: Pick<Executor, 'at' | 'world'>;
   readonly links: Pick<Links, 'connected' | 'send'>;
-  /** The newest tip that a peer has told of. */
-  readonly pulse: Pick<Pulse, 'tipOf'>;
   readonly timers: Timers;
   readonly clock: Pick<NodeClock, 'monotonicMs'>;
   /** Of this node; none: it is never a herald. */
@@ -79,15 +75,8 @@ export class Heralds {
     for (const peer of this.#needs.links.connected()) this.#send(peer, told);
   }
 
-  /**
-   * Programs before version 5 of the rules hang up on a frame that they do not know. They get no
-   * further than the upgrade.
-   */
   #send(peer: PublicKey, told: BeaconWire): void {
-    const { executor, links, pulse } = this.#needs;
-    const { upgrades } = executor.at.chain;
-    const from = upgrades.find(({ to }) => supports(to, 'hasHeralds'))?.height ?? 0n;
-    if (pulse.tipOf(peer) >= from) links.send(peer, FRAMES.beacon, encode(beaconMessage, told));
+    this.#needs.links.send(peer, FRAMES.beacon, encode(beaconMessage, told));
   }
 
   /** A value that a peer passes on. Only its first one for a height counts. */

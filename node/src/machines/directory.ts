@@ -8,14 +8,7 @@ import { isPeerAddress } from '../../../core/src/peerAddress.js';
 import type { HomeNodeView } from '../../../rpc/src/methods/invitationForm.js';
 import { MAX_ANNOUNCED } from '../net/limits.js';
 import type { PeerAddress, PeerKey } from '../net/transport.js';
-import {
-  homesAnswer,
-  homesRequest,
-  machineCard,
-  type MachineCard,
-  machineCardRequest,
-  readMessage,
-} from '../net/wire.js';
+import { machineCard, type MachineCard, machineCardRequest, readMessage } from '../net/wire.js';
 import type { Links } from '../ports.js';
 
 const LOOK_MS = 1000;
@@ -31,10 +24,7 @@ export interface DirectoryOptions {
 }
 
 /** Addresses are empty where the machine has none. */
-export interface KnownMachine extends Pick<MachineCard, 'name' | 'address' | 'homes'> {
-  /** False for release 0.7.0 and earlier, which say only where they serve homes. */
-  readonly isRelay: boolean;
-}
+export type KnownMachine = Pick<MachineCard, 'name' | 'address' | 'homes'>;
 
 type Asking = Pick<Links, 'connected' | 'findPeersOf' | 'request'>;
 
@@ -69,20 +59,18 @@ export class MachineDirectory {
     const address = this.#options.address ?? '';
     try {
       const { name = '', address: homes = '' } = this.findOwnHomes() ?? {};
-      return { name, address, homes, isRelay: true };
+      return { name, address, homes };
     } catch {
-      return { name: '', address, homes: '', isRelay: true };
+      return { name: '', address, homes: '' };
     }
   }
 
   /** Returns undefined for other requests. */
   answer(bytes: Uint8Array): Uint8Array | undefined {
-    const isCard = readMessage(machineCardRequest, bytes) !== undefined;
-    if (!isCard && readMessage(homesRequest, bytes) === undefined) return undefined;
+    if (readMessage(machineCardRequest, bytes) === undefined) return undefined;
     // The port for homes is not open yet; the peer asks again.
     if (this.#links === undefined) return NO_ANSWER;
     const { name, address, homes } = this.describeSelf();
-    if (!isCard) return encode(homesAnswer, { name, address: homes });
     const others = this.#links.connected().flatMap((publicKey) => {
       const announced = this.find(toHex(publicKey))?.address;
       return announced ? [{ publicKey, address: announced }] : [];
@@ -108,24 +96,20 @@ export class MachineDirectory {
 
   async #ask(links: Asking, peer: PublicKey): Promise<void> {
     const key = toHex(peer);
-    const request = (bytes: Uint8Array) => links.request(peer, bytes).catch(() => NO_ANSWER);
     const isRepeat = this.#due.has(key) && this.#known.has(key);
     this.#due.set(key, this.#looks + AGAIN_LOOKS);
     if (isRepeat && !hasFurtherPeers(links, key)) return;
-    const bytes = await request(encode(machineCardRequest, { what: 'card' }));
+    const request = encode(machineCardRequest, { what: 'card' });
+    const bytes = await links.request(peer, request).catch(() => NO_ANSWER);
     if (bytes.length === 0) return this.noteConnected(key);
     const card = readMessage(machineCard, bytes);
-    if (card !== undefined) return this.#take(key, card);
-    const told = readMessage(homesAnswer, await request(encode(homesRequest, { homes: true })));
-    if (told === undefined) return;
-    const homes = keepAddress(told.address);
-    this.#known.set(key, { name: told.name, address: '', homes, isRelay: false });
+    if (card !== undefined) this.#take(key, card);
   }
 
   #take(key: PeerKey, card: MachineCard): void {
     const { onAddress } = this.#options;
     const [address, homes] = [keepAddress(card.address), keepAddress(card.homes)];
-    this.#known.set(key, { name: card.name, address, homes, isRelay: true });
+    this.#known.set(key, { name: card.name, address, homes });
     if (address !== '') onAddress({ key, address }, true);
     for (const other of card.others)
       if (isPeerAddress(other.address))

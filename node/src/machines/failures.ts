@@ -20,14 +20,13 @@ export function judgeFailures(machines: readonly Surveyed[]): readonly MachineVi
     }),
   );
   const canVote = (one: Surveyed): boolean => one.isValidator && one.hold === null;
-  const canPassOn = (one: Surveyed): boolean => one.isValidator || one.isCentre || !one.isOutdated;
   const servesHomes = ({ homesPort }: Surveyed): boolean =>
     homesPort !== null && homesPort.reach !== 'unreachable';
   return machines.map((failed) => {
     const isLeft = (one: Surveyed): boolean => one !== failed && one.isOnline;
     const listGroup = (hub: Surveyed) => (groups.get(hub) ?? []).filter(isLeft);
     const hub = machines.find(
-      (one) => isLeft(one) && canPassOn(one) && listGroup(one).filter(canVote).length >= quorum,
+      (one) => isLeft(one) && listGroup(one).filter(canVote).length >= quorum,
     );
     const homes =
       hub !== undefined && listGroup(hub).some((one) => listGroup(one).some(servesHomes));

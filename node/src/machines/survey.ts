@@ -22,7 +22,7 @@ const PROBES_FRESH_MS = 3000;
 
 export interface SurveyNeeds {
   readonly parts: RunningParts;
-  readonly transport: Pick<Transport, 'self' | 'peers' | 'findPeersOf'>;
+  readonly transport: Pick<Transport, 'self' | 'peers'>;
   readonly directory: MachineDirectory;
   /** From the genesis file and the options. */
   readonly named: readonly PeerAddress[];
@@ -87,19 +87,13 @@ export class NetworkSurvey {
     );
   }
 
-  /** A peer of an earlier release reports nothing, but its list of neighbours is known. */
   async #collect(): Promise<Reports> {
     const { parts, transport } = this.#needs;
     const ask = async (peer: PublicKey, index: number): Promise<[PeerKey, SurveyAnswer]> => {
       const request = encode(surveyRequest, { what: 'survey', probes: index < PROBERS });
       const bytes = await parts.links.request(peer, request).catch(() => undefined);
-      const links = [...(transport.findPeersOf(toHex(peer)) ?? [])].map((key) => ({
-        publicKey: parseKey(key),
-        isRelayed: false,
-        isDialled: false,
-      }));
       const report = bytes && readMessage(surveyAnswer, bytes);
-      return [toHex(peer), report ?? { links, probes: [], snapshotSync: undefined }];
+      return [toHex(peer), report ?? { links: [], probes: [], snapshotSync: undefined }];
     };
     const own = this.#report(true).then((report) => [transport.self, report] as const);
     return new Map(await Promise.all([own, ...parts.standing.peers().map(ask)]));
@@ -125,7 +119,6 @@ export class NetworkSurvey {
         isCentre: centres.some(isThis),
         isValidator,
         isOnline,
-        isOutdated: known?.isRelay === false,
         hold: (isValidator && isOnline && parts.voters.findHold(key)) || null,
         ...(snapshotSync && { snapshotSync }),
         peerPort: judgePort(reports, { key, address: known?.address, isHomes: false }),

@@ -9,7 +9,7 @@ import type { OpenLinks, PeerEvents } from '../parts.js';
 const keyOf = (name: string): PublicKey =>
   present(fromHex(name, 32), 'a peer is named by its key') as PublicKey;
 
-/** Without a byte. Peers of the first release answer in pieces of a megabyte: 8.4 s at 1 Mbit/s. */
+/** A request fails after so long without a byte. */
 const REQUEST_TIMEOUT_MS = 10_000;
 
 export interface LinkOptions {

@@ -124,10 +124,6 @@ export const syncAnswer = record('sync answer', {
   ),
 });
 
-/** Where a node serves homes, asked like blocks; an empty address: it serves none. */
-export const homesRequest = record('homes request', { homes: bool });
-export const homesAnswer = record('homes answer', { name: label(64), address: str(200) });
-
 /** What a machine says about itself (consensus 1.4d). An address is empty where it has none. */
 export const machineCardRequest = record('card request', { what: oneOf('card') });
 export const machineCard = record('machine card', {

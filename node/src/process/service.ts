@@ -71,7 +71,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
       mates: options.mates?.keys,
       guests,
       askStranger: isCollectingEvidence(options.dataDir) ? askStranger : undefined,
-      isRelay: (peer) => mesh.directory.find(peer)?.isRelay === true,
+      isRelay: (peer) => mesh.directory.find(peer) !== undefined,
       services: [copies],
       handlers: {
         ...handlers,

@@ -15,7 +15,7 @@ import { COPY_PROTOCOL, type HolderReport, listField, offerField, requestField }
 import { type Ask, CopyHolder, fetchPiece } from './holder.js';
 
 const POLL_MS = 2000;
-/** A holder asks this often by itself: announcements can be lost, and release 0.8.0 makes none. */
+/** A holder asks this often by itself, because announcements can be lost. */
 const PAUSE_MS = 60_000;
 
 export interface CopyServiceOptions {
@@ -147,7 +147,7 @@ export class RegisterCopyService implements PeerService, RegisterCopySource {
     this.#lastCode = '';
   }
 
-  /** The announcement is a request for the peers' lists, which every release answers. */
+  /** The announcement is a request for the peers' lists. */
   async #announce(): Promise<void> {
     const { id } = this.#files.own.read();
     if (id !== this.#announcedId) void this.listCopies();

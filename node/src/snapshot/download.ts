@@ -59,8 +59,7 @@ export async function downloadSnapshot(
       });
       signal?.throwIfAborted();
       const answer = readMessage(snapshotAnswer, bytes);
-      if (answer === undefined)
-        throw refuse('the peer has no snapshot to offer, or runs an older version');
+      if (answer === undefined) throw refuse('the peer has no snapshot to offer');
       if (first !== undefined && answer.height !== first.height)
         throw refuse('the peer switched to a different snapshot during the download', {
           isInterrupted: true,

@@ -35,7 +35,6 @@ function adviseOnPorts({ name, peerPort, homesPort }: SurveyedMachine): readonly
 
 function adviseOnLinks(machines: Machines, survivesAny: boolean): readonly Explanation[] {
   const online = machines.filter(({ isOnline }) => isOnline);
-  const outdated = online.filter(({ isOutdated }) => isOutdated);
   const closed = online.filter(({ peerPort, homesPort }) => !peerPort || !homesPort);
   const isScarce =
     online.filter(({ peerPort }) => isUsable(peerPort)).length < 2 ||
@@ -49,9 +48,6 @@ function adviseOnLinks(machines: Machines, survivesAny: boolean): readonly Expla
   return [
     ...online.flatMap(adviseOnPorts),
     ...(needsAddress ? [explain('errors.network.needsAddress', { names: joinNames(closed) })] : []),
-    ...(!survivesAny && outdated.length > 0
-      ? [explain('errors.network.outdated', { names: joinNames(outdated) })]
-      : []),
   ];
 }
 

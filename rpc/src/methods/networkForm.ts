@@ -27,7 +27,6 @@ const machine = z.object({
   isCentre: flag('whether it is a trading centre'),
   isValidator: flag('whether it is a validator'),
   isOnline: flag('whether this node or one of its peers is connected to it'),
-  isOutdated: flag('whether it runs a release without the relay'),
   hold: text(
     'why a validator that is online cannot vote: an error code, "behind" or "starting"',
   ).nullable(),

@@ -372,7 +372,7 @@ class Libp2pTransport implements Transport {
     if (link?.connection === connection) await this.#widen(link);
   }
 
-  /** A peer of an earlier release refuses the protocol: then all goes by the direct stream. */
+  /** If this fails, all goes by the direct stream. */
   async #widen(link: Link): Promise<void> {
     try {
       const signal = AbortSignal.timeout(CONNECT_TIMEOUT_MS);

@@ -1,6 +1,6 @@
 // Where centres and validators listen now: asked of the peers that are linked, so that a node may
 // move without another genesis file (consensus 1.4a). What a peer tells is a place to try: who is
-// there proves its key, as everybody does. Peers of earlier releases refuse the protocol.
+// there proves its key, as everybody does.
 import { fromHex, toHex } from '../../../../core/src/bytes.js';
 import { decode, encode, list, record, str, u32 } from '../../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../../core/src/errors.js';
@@ -85,7 +85,7 @@ export class Addresses {
       const bytes = await ask(peer, encode(question, { port: port(), missing }), ANSWER_TIMEOUT_MS);
       this.#take(peer, decode(answer, bytes, LIMITS));
     } catch (error) {
-      // The peer went away, or is of an earlier release: the next one is asked in its time.
+      // The peer went away: the next one is asked in its time.
       if (!(error instanceof ProtocolError)) throw error;
     }
   }

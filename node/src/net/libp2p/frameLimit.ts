@@ -79,7 +79,7 @@ export function limitFrames(muxer: FrameMuxer, allowed: Allowance): void {
     handle(frame);
   };
   muxer.sendFrame = (header, data) => {
-    // An older release may answer each of these with a frame that makes room.
+    // The far end may answer each of these with a frame that makes room.
     if (header.type === DATA) allowed.give(1);
     return send(header, data);
   };
