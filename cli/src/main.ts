@@ -67,7 +67,6 @@ const COMMANDS = {
   regulator: () => import('./commands/regulator.js'),
   reinstate: () => import('./commands/reinstate.js'),
   retention: () => import('./commands/retention.js'),
-  prune: () => import('./commands/prune.js'),
   recover: () => import('./commands/recover.js'),
   restore: () => import('./commands/restore.js'),
   right: () => import('./commands/right.js'),

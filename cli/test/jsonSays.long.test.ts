@@ -90,7 +90,6 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...[
     'backup',
     'doctor',
-    'prune',
     'token',
     'restore',
     'snapshot export',

@@ -239,7 +239,7 @@ export const COPY_RESERVE_BYTES = 512 * MIB;
 export const MAX_FORMER_COPIES = 3;
 /** Days for which a neighbour keeps a recovery copy from before a restore of the centre. */
 export const FORMER_COPY_DAYS = 90;
-/** Newest blocks that are never pruned: a restart reads them, and so do peers that were offline. */
+/** Newest blocks that are not archived: a restart reads them, and so do peers that were offline. */
 export const PRUNE_LEAST_BLOCKS = 1000n;
 /** A block may be this far ahead of a machine's clock before the node reports it, wall ms. */
 export const CLOCK_BEHIND_MS = 60_000;

@@ -375,7 +375,7 @@ function endingOf(
   peerParts: PeerParts,
 ): Ending {
   const { options, links, pulse, keyUse, storeWatch, standing, firstBlocks } = parts;
-  const ageing = new Ageing({ ...base, ...options, chainId: options.genesis.chainId, node: base });
+  const ageing = new Ageing({ ...base, ...options, node: base });
   ageing.start();
   const indexer = new BillIndexer({
     bills: base.committer.bills,

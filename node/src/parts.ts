@@ -27,7 +27,6 @@ import { SignatureMemory } from './engine/signatures.js';
 import type { Signer } from './signer/signer.js';
 import { Standing } from './health/standing.js';
 import type { Voters } from './health/voters.js';
-import type { RetentionDays } from './store/retention.js';
 import type { BlockStore } from './store/store.js';
 import { StoreWatch } from './store/watch.js';
 import { Sync } from './sync/sync.js';
@@ -67,9 +66,6 @@ export interface StartOptions {
   /** Changes that this node approves by itself; none unless given. */
   readonly approve?: readonly ApprovalRule[];
   readonly maxClockJumpDays?: number | undefined;
-  /** undefined: blocks keep their transactions for good. */
-  readonly pruneAfterDays?: number | undefined;
-  readonly retentionDays?: RetentionDays | undefined;
   /** Tries a peer's snapshot first, and checks the history afterwards (consensus 8.2j). */
   readonly snapshotSync?: boolean | undefined;
   /** Another process answers with this node's key; asked before anything is signed. */

@@ -12,7 +12,7 @@ import { Ageing } from '../src/store/ageing.js';
 import { archiveSome } from '../src/store/archiving.js';
 import { checkStore } from '../src/store/check.js';
 import { heightKey, keyIn, SPACE } from '../src/store/keys.js';
-import { DAY_MS, pruneSome } from '../src/store/prune.js';
+import { DAY_MS, pruneBelow } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
 import { Both } from './kept.js';
 import type { MemoryKv } from './memoryStore.js';
@@ -63,7 +63,7 @@ async function archived(kv = both.whole.kv.copy()): Promise<MemoryKv> {
 }
 
 async function pruneTo(store: BlockStore, height: bigint): Promise<void> {
-  while ((await pruneSome(store, { chainId, keepMs: 0n, least: TIP - height })) > 0);
+  await pruneBelow(store, chainId, height + 1n);
 }
 
 test('the same answers out of less than half the bytes', async () => {
@@ -167,7 +167,7 @@ test('a running node leaves a week to go back, and the newest 1,000 blocks', asy
       warn() {},
       error: (data: object) => assert.fail(JSON.stringify(data)),
     };
-    const ageing = new Ageing({ store, chainId, timers, log });
+    const ageing = new Ageing({ store, timers, log });
     ageing.start();
     look();
     await ageing.stop();

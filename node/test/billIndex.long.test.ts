@@ -29,7 +29,10 @@ import { openStoredState } from '../src/start.js';
 import { archiveSome } from '../src/store/archiving.js';
 import { SPACE, type Space } from '../src/store/keys.js';
 import { openStore } from '../src/store/open.js';
-import { pruneStopped } from '../src/store/stopped.js';
+import { openLevel } from '../src/store/level.js';
+import { pruneBelow } from '../src/store/prune.js';
+import { withStore } from '../src/store/stopped.js';
+import { dropBills, dropEvents } from './pruned.js';
 import type { BlockStore } from '../src/store/store.js';
 
 // The index follows the hours of the machine's zone.
@@ -204,14 +207,18 @@ test('a nearly full disk keeps the index from being built', async (t) => {
   assert.deepEqual(reader.warnings, ['the bill index waits for disk space']);
 });
 
-test('consensus 8.2e: what a retention period deletes leaves the index too', async (t) => {
+test('consensus 8.2e: the index of a pruned store lacks only what the store lacks', async (t) => {
   const dataDir = copyData();
-  const prune = (retentionDays: object) =>
-    pruneStopped(dataDir, { chainId: genesis.chainId, days: 1, retentionDays });
+  const end = await withStore(dataDir, async (store) => {
+    await pruneBelow(store, genesis.chainId, store.archive.end);
+    return store.archive.end;
+  });
   const findLowest = async (store: BlockStore, space: Space): Promise<bigint> =>
     (await listHeights(store, space))[0] ?? BigInt(chain.height);
 
-  await prune({ events: 1 });
+  const kv = await openLevel(join(dataDir, 'store'));
+  await dropEvents(kv, end).finally(() => kv.close());
+  await withStore(dataDir, (store) => store.bills.trim());
   const first = await openReader(t, dataDir);
   const eventsFrom = first.store.retention.findFirst('events');
   assert.ok(eventsFrom > 1n && (await findLowest(first.store, SPACE.billTrades)) >= eventsFrom);
@@ -221,7 +228,7 @@ test('consensus 8.2e: what a retention period deletes leaves the index too', asy
   assert.ok(statement.proof.marks.length > 0);
   await first.store.close();
 
-  await prune({ bills: 1 });
+  await withStore(dataDir, (store) => dropBills(store).then(() => store.bills.trim()));
   const second = await openReader(t, dataDir);
   const billsFrom = second.store.retention.findFirst('bills');
   for (const space of [SPACE.billPlaces, SPACE.billExcerpt])

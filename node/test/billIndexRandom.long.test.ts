@@ -39,7 +39,8 @@ import { archiveSome } from '../src/store/archiving.js';
 import { rangeOf, SPACE } from '../src/store/keys.js';
 import type { Kv } from '../src/store/kv.js';
 import { openLevel } from '../src/store/level.js';
-import { dropSome, pruneSome, timeOf } from '../src/store/prune.js';
+import { pruneBelow, timeOf } from '../src/store/prune.js';
+import { dropBills } from './pruned.js';
 import { BlockStore } from '../src/store/store.js';
 import { expireBundle, findExpiryEnd, findFirstKept } from '../src/store/expiry.js';
 import { isMovement } from '../../core/src/movements.js';
@@ -289,8 +290,8 @@ async function age({ store, at }: Site, random: Random, retains: boolean): Promi
   const least = BigInt(random.between(2, 40));
   while ((await archiveSome(store, { keepMs: 0n, least, most: random.between(8, 40) })) > 0);
   if (!retains) return;
-  await pruneSome(store, { chainId: at.chain.chainId, keepMs: 0n, least });
-  await dropSome(store, random.pick([{ events: 0 }, { events: 0 }, { bills: 0 }]));
+  await pruneBelow(store, at.chain.chainId, at.parent.height - least + 1n);
+  if (random.pick([false, false, true])) await dropBills(store);
 }
 
 /** Totals and proofs from the first kept block on are the same before and after an expiry. */

@@ -9,7 +9,7 @@ import { present } from '../../core/src/assert.js';
 import { decodeBlock, decodeReceipts, txRootOf } from '../../core/src/block.js';
 import { toHex, u64be } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
-import { isLineOf, receiptRootOf } from '../../core/src/receipt.js';
+import { receiptRootOf } from '../../core/src/receipt.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import type { NodeView } from '../../rpc/src/methods/view.js';
 import { Budget, Share } from '../../rpc/src/server/budget.js';
@@ -22,12 +22,12 @@ import { archiveSome } from '../src/store/archiving.js';
 import { checkStore } from '../src/store/check.js';
 import { openBundle } from '../src/store/formats.js';
 import { heightKey, keyIn, SPACE } from '../src/store/keys.js';
-import { DAY_MS, dropSome, pruneSome } from '../src/store/prune.js';
-import type { RetentionDays } from '../src/store/retention.js';
+import { DAY_MS, pruneBelow } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
 import { Sync, type SyncNeeds } from '../src/sync/sync.js';
 import { Both, GENESIS } from './kept.js';
 import type { MemoryKv } from './memoryStore.js';
+import { dropBills, dropEvents, hasBills } from './pruned.js';
 
 const both = new Both();
 const { chain, whole } = both;
@@ -72,14 +72,8 @@ async function archive(store: BlockStore): Promise<BlockStore> {
   return store;
 }
 
-async function pruneTo(store: BlockStore, height: bigint): Promise<void> {
-  const options = { chainId: GENESIS.chainId, keepMs: 0n, least: TIP - height };
-  while ((await pruneSome(store, options)) > 0);
-}
-
-async function drop(store: BlockStore, days: RetentionDays): Promise<void> {
-  while ((await dropSome(store, days)) > 0);
-}
+const pruneTo = (store: BlockStore, height: bigint): Promise<void> =>
+  pruneBelow(store, GENESIS.chainId, height + 1n);
 
 const findTotal = (store: BlockStore) =>
   new TotalLines(store).newest({
@@ -184,17 +178,12 @@ test('consensus 8.2e: pruned before, after, and up to the middle of a bundle', a
   }
 });
 
-test('consensus 8.2e: retention drops events, then bills, of pruned and old bundles', async () => {
+test('consensus 8.2e: a store without its old events still proves bills, until they expire', async () => {
   const kv = whole.kv.copy();
-  const store = await archive(open(kv));
-  assert.equal(await dropSome(store, { events: 1, bills: 1 }), 0, 'nothing is pruned');
-  await pruneTo(store, END);
-  assert.equal(await dropSome(store, { events: 3, bills: 3 }), 0, 'nothing is that old');
-  const before = readAll(store);
-  const hasBill = (height: bigint): boolean =>
-    decodeReceipts(whole.store.receipts(height) ?? Uint8Array.of(0x90))?.some(({ lines }) =>
-      lines.some((line) => isLineOf(line, 'total', new Uint8Array(0))),
-    ) === true;
+  await pruneTo(await archive(open(kv)), END);
+  const before = readAll(open(kv));
+  await dropEvents(kv, END);
+  const store = open(kv);
   const expectReceipts = async (isKept: (height: bigint) => boolean): Promise<void> => {
     const receipts = HEIGHTS.map((h, i) =>
       h >= END || isKept(h) ? before.receipts[i] : undefined,
@@ -202,10 +191,9 @@ test('consensus 8.2e: retention drops events, then bills, of pruned and old bund
     for (const one of [store, open(kv)]) assert.deepEqual(readAll(one), { ...before, receipts });
     await checkAll(open(kv));
   };
-  await drop(store, { events: 2, bills: 3 });
-  await expectReceipts(hasBill);
+  await expectReceipts((height) => hasBills(whole.store.receipts(height)));
   assert.deepEqual(await findTotal(store), present(await findTotal(whole.store), 'a total line'));
-  await drop(store, { events: 2, bills: 2 });
+  await dropBills(store);
   await expectReceipts(() => false);
   await assert.rejects(findTotal(store), { code: 'HISTORY_PRUNED' });
 });
@@ -214,7 +202,7 @@ test('cut off after any write, the store is whole and reaches the same end', asy
   const age = async (kv: MemoryKv) => {
     const store = await archive(open(kv));
     await pruneTo(store, END);
-    await drop(store, { events: 1 });
+    await dropBills(store);
     return readAll(open(kv));
   };
   const kv = whole.kv.copy();

@@ -15,7 +15,7 @@ import { checkStore } from '../src/store/check.js';
 import { rangeOf, SPACE } from '../src/store/keys.js';
 import { listTxIds } from '../src/store/parts.js';
 import { timeOf } from '../src/store/prune.js';
-import { isRetained } from '../src/store/retention.js';
+import { hasBills } from './pruned.js';
 import type { BlockStore } from '../src/store/store.js';
 import { type CertifiedChain, type Follower, readBlock } from './certifiedChain.js';
 
@@ -39,10 +39,7 @@ export async function assertSameBlocks(late: BlockStore, whole: BlockStore, chai
     const block = readBlock(present(chain.blocks[Number(height) - 1], 'a block of the chain'));
     const hasBody = store === late || height >= (late.firstBlock() ?? 0n);
     const receipts = store.receipts(height);
-    const isKept =
-      store === late ||
-      height >= events ||
-      (height >= bills && receipts && isRetained(receipts, 'events'));
+    const isKept = store === late || height >= events || (height >= bills && hasBills(receipts));
     const parts = [store.header(height), store.certificate(height)];
     parts.push(hasBody ? store.block(height) : undefined, isKept ? receipts : undefined);
     return [

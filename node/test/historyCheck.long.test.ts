@@ -39,7 +39,8 @@ import { loadSnapshot } from '../src/snapshot/load.js';
 import { saveSnapshot } from '../src/snapshot/save.js';
 import { archiveSome } from '../src/store/archiving.js';
 import { SPACE } from '../src/store/keys.js';
-import { dropSome, pruneSome } from '../src/store/prune.js';
+import { pruneBelow } from '../src/store/prune.js';
+import { dropBills } from './pruned.js';
 import type { BlockStore } from '../src/store/store.js';
 import {
   type CertifiedChain,
@@ -117,14 +118,12 @@ async function waitFor(check: HistoryCheck, state: string): Promise<void> {
   }
 }
 
-/** 1: it archives. 2: it prunes too. 3 and 4: it drops events, and then bills. */
+/** 1: it archives. 2: it drops transactions too. 3: it drops receipts too. */
 async function age(store: BlockStore, chain: CertifiedChain, level: number): Promise<void> {
-  const options = { chainId: chain.genesis.chainId, keepMs: 0n, least: 3n, most: 7 };
-  const days = { events: level > 2 ? 0 : undefined, bills: level > 3 ? 0 : undefined };
   await store.maintain(async () => {
-    if (level > 0) while ((await archiveSome(store, options)) > 0);
-    if (level > 1) while ((await pruneSome(store, options)) > 0);
-    while ((await dropSome(store, days)) > 0);
+    if (level > 0) while ((await archiveSome(store, { keepMs: 0n, least: 3n, most: 7 })) > 0);
+    if (level > 1) await pruneBelow(store, chain.genesis.chainId, (store.tip()?.height ?? 0n) - 2n);
+    if (level > 2) await dropBills(store);
   });
 }
 
@@ -132,7 +131,7 @@ async function checkWithKills(chain: CertifiedChain, random: Random, from = 2): 
   const last = chain.blocks.length;
   const base = random.between(from, last - 20);
   const { whole, late } = await joinAt(chain, base);
-  const level = random.pick([0, 0, 1, 1, 2, 3, 4]);
+  const level = random.pick([0, 0, 1, 1, 2, 3, 3]);
   const historyLimits = {
     bundleBlocks: random.between(5, 40),
     checkpointBytes: random.pick([1, 100_000]),
@@ -254,7 +253,7 @@ test('earlier blocks lose what the node has pruned and dropped of its own meanwh
   const chain = certify({ ...SHORT.genesis, format: 5, layout: 'tree' }, SHORT.inputs);
   for (const [one, level] of [
     [CHAIN, 3],
-    [chain, 4],
+    [chain, 3],
   ] as const) {
     const { whole, late } = await joinAt(one, 40);
     let has = 30;
@@ -368,26 +367,6 @@ test('where no peer has old blocks the node says so once, and asks again rarely'
   await waitFor(check, 'done');
   assert.equal(late.requests, 4, 'it resumes from its checkpoint');
   await assertSameBlocks(late.store, whole.store, CHAIN);
-  await Promise.all([late.close(), whole.close()]);
-});
-
-test('a pruning node stores no old transactions', async () => {
-  const { timeMs } = SHORT.inputs.at(-1) as Input;
-  const idle = Array.from({ length: 1030 }, (_, i) => ({
-    timeMs: timeMs + BigInt(i + 1),
-    round: 0,
-    candidates: [],
-  }));
-  const chain = certify(SHORT.genesis, [...SHORT.inputs, ...idle], CHAIN.blocks);
-  const { whole, late } = await joinAt(chain, 1050);
-  const historyLimits = { bundleBlocks: 40 };
-  await waitFor(
-    await late.startCheck([serve(chain)], { historyLimits, pruneAfterDays: 0 }),
-    'done',
-  );
-  await late.close().then(() => late.open());
-  assert.equal(late.store.firstBlock(), 41n, 'the newest 1,000 blocks stay whole');
-  await assertSameBlocks(late.store, whole.store, chain);
   await Promise.all([late.close(), whole.close()]);
 });
 

@@ -11,7 +11,7 @@ import { FirstBlocks } from '../src/sync/firstBlocks.js';
 import { linksOf } from '../src/start.js';
 import { checkStore, descend } from '../src/store/check.js';
 import { heightKey, SPACE } from '../src/store/keys.js';
-import { DAY_MS, pruneSome } from '../src/store/prune.js';
+import { DAY_MS, pruneBelow } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
 import { syncAnswer } from '../src/net/wire.js';
 import { Both, GENESIS } from './kept.js';
@@ -20,13 +20,6 @@ const fatal = (error: Error): void => assert.fail(error.message);
 const { chainId } = GENESIS;
 
 const LEAST = 10n;
-
-async function pruneAll(store: BlockStore, keepMs: bigint): Promise<number> {
-  const options = { chainId, keepMs, least: LEAST };
-  let all = 0;
-  for (let some = 1; some > 0; all += some) some = await pruneSome(store, options);
-  return all;
-}
 
 test('a pruned store proves what it proved before', async () => {
   const both = new Both();
@@ -40,8 +33,6 @@ test('a pruned store proves what it proved before', async () => {
   const [first] = blocks;
   const reading = present(first?.txs[0], 'a transaction') && whole.txIds[0];
   assert.ok(reading && store.locationOf(reading));
-  assert.equal(await pruneAll(store, 2n * DAY_MS), 0, 'none is so old');
-  assert.equal(await pruneSome(store, { chainId, keepMs: 0n }), 0, 'a short chain stays whole');
 
   const of = { market: 'spot', account: chain.id(person('ann')) };
   const lines = chain.world().get(TOTALS, of)?.number ?? 0n;
@@ -53,7 +44,7 @@ test('a pruned store proves what it proved before', async () => {
   });
   const before = await told();
   assert.ok(before.total);
-  assert.equal(await pruneAll(store, DAY_MS / 2n), Number(traded));
+  await pruneBelow(store, chainId, traded + 1n);
   assert.equal(store.firstBlock(), traded + 1n);
   assert.equal(store.block(1n), undefined);
   assert.equal(store.locationOf(reading), undefined);

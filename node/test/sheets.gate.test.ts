@@ -44,7 +44,7 @@ import type { Kv, KvWrite } from '../src/store/kv.js';
 import { openLevel } from '../src/store/level.js';
 import { decodePage, encodeColumns } from '../src/store/pageFormat.js';
 import { startPageWatch } from '../src/store/pageWatch.js';
-import { pruneSome } from '../src/store/prune.js';
+import { pruneBelow } from '../src/store/prune.js';
 import { formatIndexKey, formatPageKey } from '../src/store/sheetRecords.js';
 import { BlockStore } from '../src/store/store.js';
 import { MemoryKv } from './memoryStore.js';
@@ -276,7 +276,8 @@ test('an expired sheet stays provable for the recent heights, and is then delete
 
 test('a pruned store and a copy of its files keep every page', async (t) => {
   const node = await openSettled(t);
-  assert.ok(await pruneSome(node.store, { chainId: genesis.chainId, keepMs: 0n, least: 1n }));
+  await pruneBelow(node.store, genesis.chainId, node.store.tip()?.height ?? 0n);
+  assert.equal(node.store.block(1n), undefined);
   await node.store.compact(true);
   const copy = join(root, 'copy');
   cpSync(node.options.dataDir as string, copy, {

@@ -1,15 +1,13 @@
 // Commands that write what a node needs, killed wherever they write: given again they come to their
 // end, and the folder opens with the state of its newest block.
-import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodePaths } from '../../lab/src/network/files.js';
 import { openFileDevice } from '../../node/src/signer/device.js';
 import { SIGN_STATE_FILE } from '../../node/src/signer/signer.js';
 import { SignState } from '../../node/src/signer/signState.js';
 import { STORE_DIR } from '../../node/src/store/storeDir.js';
-import { testGenesis } from '../../state/test/harness.js';
 import type { Situation } from './goThrough.js';
-import { makeLongChain } from './longChain.js';
 import type { Orders } from './orders.js';
 
 /** A sign-state that ends before the snapshot: it has to go (consensus 8.4). */
@@ -18,15 +16,6 @@ function signedLongAgo(data: string): void {
   const signState = new SignState(openFileDevice(join(data, SIGN_STATE_FILE)));
   signState.found(1n);
   signState.close();
-}
-
-/** The folder of a node with old blocks. */
-async function makeOldNode(orders: Orders, folder: string): Promise<void> {
-  const file = `${folder}.json`;
-  const genesis = testGenesis(['ann']);
-  writeFileSync(file, JSON.stringify(genesis));
-  await orders.finish(['init', folder, '--name', 'old', '--plain', '--genesis', file]);
-  await makeLongChain(genesis, join(folder, 'data'));
 }
 
 interface Command {
@@ -71,7 +60,6 @@ export async function commandSituations(orders: Orders): Promise<readonly Situat
   await orders.finish(['snapshot', 'export', snapshot, '--dir', node]);
   await orders.finish(['backup', backup, '--dir', node, '--state']);
   cpSync(node, kept, { recursive: true });
-  const [old, keptOld] = [at('old'), at('kept-old')];
   const commands: readonly Command[] = [
     {
       args: ['snapshot', 'export', newSnapshot, '--dir', node],
@@ -102,15 +90,6 @@ export async function commandSituations(orders: Orders): Promise<readonly Situat
       must: ['rename to validator-N', 'store a state'],
       prepare: () => rmSync(node, { recursive: true, force: true }),
       node,
-    },
-    {
-      args: ['prune', '--days', '1', '--dir', old],
-      must: ['store pruned blocks', 'compact'],
-      async prepare() {
-        if (!existsSync(keptOld)) await makeOldNode(orders, keptOld);
-        putBack(old, keptOld);
-      },
-      node: old,
     },
   ];
   return commands.map((command) => situationOf(orders, command));

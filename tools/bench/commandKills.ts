@@ -1,4 +1,4 @@
-// Kills the commands that keep and bring back what a node has (backup, restore, snapshot, prune)
+// Kills the commands that keep and bring back what a node has (backup, restore, snapshot)
 // with -9 wherever they write, one moment after the other. Given again, each must come to its end.
 //   npm run bench -- commandKills [--command WORDS]
 // Ends with 1 where a check failed, or where a command never came to a moment again.

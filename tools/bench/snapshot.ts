@@ -2,8 +2,8 @@
 //   npm run bench -- snapshot [--homes 200] [--days 7] [--market call] [--dir DIR] [--phase NAME]
 // Homes trade for so many days (community.ts). A snapshot is written, another store begins with it,
 // and a node starts on that. Then a copy of the chain is weighed without its state, which stops
-// growing after 30 days (month.ts): as it was written, in the archive, pruned, with only the
-// receipts of bills, and with none. `commit` stores the blocks once more, without their state.
+// growing after 30 days (month.ts): as it was written, in the archive, and expired.
+// `commit` stores the blocks once more, without their state.
 import { cpSync, existsSync, mkdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -18,7 +18,6 @@ import { rangeOf, SPACE } from '../../node/src/store/keys.js';
 import { openLevel } from '../../node/src/store/level.js';
 import { STORE_DIR } from '../../node/src/store/storeDir.js';
 import { listTxIds } from '../../node/src/store/parts.js';
-import { dropSome, pruneSome } from '../../node/src/store/prune.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import type { BlockStore } from '../../node/src/store/store.js';
 import { Community, cpuMs, genesisOf, openUnsynced, PERIODS_OF_DAY } from './support/community.js';
@@ -40,7 +39,7 @@ const [homes, days] = [Number(values.homes), Number(values.days)];
 const homePeriods = homes * days * PERIODS_OF_DAY;
 const choices = chooseSetupChain(parseChoice('market', values.market, DRIVEN_MECHANISMS));
 const genesis = genesisOf(homes, choices);
-const ALL = { chainId: genesis.chainId, keepMs: 0n, least: 1n };
+const ALL = { keepMs: 0n, least: 1n };
 const READS = 10n;
 const STATE_SPACES = ['state', 'sheetPage', 'sheetIndex', 'rowLog', 'sheetRemoved'] as const;
 
@@ -145,7 +144,5 @@ await runPhases(values, {
     return weigh(dir, async () => 0);
   },
   archived: (dir) => weigh(dir, archiveAll),
-  pruned: (dir) => weigh(dir, (store) => pruneSome(store, ALL)),
-  bills: (dir) => weigh(dir, (store) => dropSome(store, { events: 0 })),
   headers: (dir) => weigh(dir, expireAll),
 });

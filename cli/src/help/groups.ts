@@ -71,7 +71,6 @@ export const TOPICS: readonly HelpTopic[] = [
       'recovery-code',
       'snapshot',
       'retention',
-      'prune',
       'parked',
       'committee',
       'completion',

@@ -40,6 +40,7 @@ const SYNONYMS: Readonly<Record<string, readonly Suggestion[]>> = {
     ['tx'],
   ],
   peers: [['rpc node_peers', 'list the nodes that this node is connected to'], ['status']],
+  prune: [['retention', 'let old blocks expire once they are invoiced']],
   validators: [['validator list']],
   'log logs': [['home log']],
   'login signin': [['console'], ['home page']],

@@ -53,7 +53,6 @@ export const SUMMARIES: ReadonlyMap<string, string> = new Map(
     parked: 'list, replay, retry or unwind delivery periods that a bug has parked',
     points: 'credit and debit members in points, the money on the chain',
     retention: "show or change how long nodes keep households' data",
-    prune: "delete the transactions of a node's old blocks to save disk space",
     readmit: "lift an account's suspension, or remove the expiry of its admission (centre only)",
     recover: "bring back a lost centre's register and billing from a neighbour's copy",
     'recovery-code': "make the code that opens the neighbours' copies of the register",

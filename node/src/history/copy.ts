@@ -216,7 +216,7 @@ export class HistoryCopy {
   async #storeBundle(): Promise<void> {
     const { store, dataDir } = this.#needs;
     this.#bundleBytes = 0;
-    if (this.#blocks.length > 0) await store.earlier.add(this.#blocks.splice(0), false);
+    if (this.#blocks.length > 0) await store.earlier.add(this.#blocks.splice(0));
     if (this.#headers.length === 0) return;
     await store.earlier.addHeaders(this.#headers.splice(0));
     makeDirectory(locateScratch(dataDir));

@@ -8,7 +8,6 @@ import { type Block, decodeBlock, fitsHeader } from '../../../core/src/block.js'
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { decodeHeader, headerHash, type Header } from '../../../core/src/header.js';
-import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
 import { decodeCertificate } from '../../../core/src/vote.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { CryptoBackend } from '../../../platform/src/crypto/backend.js';
@@ -54,7 +53,6 @@ export interface ReplayNeeds {
   readonly genesis: Genesis;
   readonly dataDir: string;
   readonly backend: Pick<CryptoBackend, 'verify'>;
-  readonly pruneAfterDays?: number | undefined;
   readonly historyLimits?: Partial<ReplayLimits> | undefined;
 }
 
@@ -170,18 +168,8 @@ export class Replay {
 
   async #storeBundle(): Promise<void> {
     const blocks = this.#bundle;
-    const last = blocks.at(-1);
     [this.#bundle, this.#bundleBytes] = [[], 0];
-    if (last !== undefined)
-      await this.#needs.store.earlier.add(blocks, this.#isDueForPruning(last));
-  }
-
-  #isDueForPruning({ height, blockBytes }: EarlierBlock): boolean {
-    const { pruneAfterDays: days, executor } = this.#needs;
-    const { parent } = executor.at;
-    if (days === undefined || height > parent.height - PRUNE_LEAST_BLOCKS) return false;
-    const { time } = present(decodeHeader(headerOf(blockBytes) as Uint8Array), 'it was executed');
-    return time + BigInt(days) * DAY_MS < parent.timeMs;
+    if (blocks.length > 0) await this.#needs.store.earlier.add(blocks);
   }
 
   /** Stores all blocks so far, and then a checkpoint. Throws STORE_WRITE. */

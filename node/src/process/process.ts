@@ -231,8 +231,6 @@ async function start(
     verifyWorkers: options.verifyWorkers,
     review: options.review,
     approve: options.approve,
-    pruneAfterDays: options.pruneAfterDays,
-    retentionDays: options.retentionDays,
     snapshotSync: options.snapshotSync,
     clock: createNodeClock(genesis, steppedClock),
     maxClockJumpDays: options.maxClockJumpDays,

@@ -98,8 +98,6 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     maxClockJumpDays: options.maxClockJumpDays,
     review: options.review,
     approve: options.approve ?? [],
-    pruneAfterDays: options.pruneAfterDays,
-    retentionDays: options.retentionDays,
     snapshotSync: options.snapshotSync,
     timers: systemClock,
     log,

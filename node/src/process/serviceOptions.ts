@@ -8,7 +8,6 @@ import type { Role } from '../config.js';
 import type { Mates } from '../net/mates.js';
 import type { PeerAddress } from '../net/transport.js';
 import type { Counters, Log, NodeClock } from '../ports.js';
-import type { RetentionDays } from '../store/retention.js';
 
 export interface ServiceOptions {
   readonly name: string;
@@ -57,9 +56,6 @@ export interface ServiceOptions {
   readonly review: boolean;
   /** Changes that are approved automatically; by hand unless given. */
   readonly approve?: readonly ApprovalRule[];
-  /** Blocks keep their transactions so long; undefined: for good. */
-  readonly pruneAfterDays?: number | undefined;
-  readonly retentionDays?: RetentionDays | undefined;
   readonly snapshotSync?: boolean | undefined;
   readonly clock: NodeClock;
   readonly maxClockJumpDays?: number | undefined;

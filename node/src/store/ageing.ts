@@ -1,13 +1,10 @@
 // What a running node does with blocks as they get old, a little at a time and one thing after the
-// other: it deletes those that have expired, prunes others where its operator wants that, and puts
-// them into the archive.
-import type { Hash } from '../../../core/src/hash.js';
+// other: it deletes those that have expired, and puts others into the archive.
 import type { Log, Timers } from '../ports.js';
 import { archiveSome } from './archiving.js';
-import { DAY_MS, dropSome, pruneSome } from './prune.js';
+import { DAY_MS } from './prune.js';
 import { findAnnulment } from '../../../core/src/annulment.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import type { RetentionDays } from './retention.js';
 import type { BlockStore } from './store.js';
 import { expireBundle, findExpiryEnd, findFirstKept, sweepAccounts } from './expiry.js';
 import { ACCOUNTS } from '../../../state/src/schema.js';
@@ -28,11 +25,7 @@ export interface AgeingNeeds {
   readonly log: Pick<Log, 'info' | 'warn' | 'error'>;
   /** Without it, nothing expires. */
   readonly node?: OwnNode;
-  readonly chainId: Hash;
   readonly genesis?: Pick<Genesis, 'annulled'>;
-  /** undefined: all blocks stay. */
-  readonly pruneAfterDays?: number | undefined;
-  readonly retentionDays?: RetentionDays | undefined;
 }
 
 export class Ageing {
@@ -65,17 +58,13 @@ export class Ageing {
   }
 
   async #step(): Promise<void> {
-    const { store, node, chainId, pruneAfterDays: days, retentionDays = {} } = this.#needs;
+    const { store, node } = this.#needs;
     // Ages are counted from the newest block.
     if (findAnnulment(this.#needs.genesis ?? {}, store.tip()?.height ?? 0n)) return;
     if (node !== undefined) await this.#expire(node);
-    if (days !== undefined)
-      this.#sinceCompact += await pruneSome(store, { chainId, keepMs: BigInt(days) * DAY_MS });
     if (this.#rests > 0) this.#rests -= 1;
     else {
-      const blocks =
-        (await archiveSome(store, { isDaily: this.#expires })) +
-        (await dropSome(store, retentionDays));
+      const blocks = await archiveSome(store, { isDaily: this.#expires });
       this.#sinceCompact += blocks;
       if (blocks === 0) this.#rests = RESTS;
     }

@@ -153,16 +153,10 @@ export class Archive {
     return found && endOf(found);
   }
 
-  /** Rewrites a pruned bundle with the receipts that `keep` accepts, in one batch with `mark`. */
-  async dropReceipts(
-    height: bigint,
-    keep: (receipts: Uint8Array) => boolean,
-    mark: KvWrite,
-  ): Promise<void> {
+  /** Rewrites a pruned bundle without its receipts, in one batch with `mark`. */
+  async dropReceipts(height: bigint, mark: KvWrite): Promise<void> {
     const found = present(this.#find(height), 'the height is in the archive');
-    const write = await repack(found, (receipts) =>
-      receipts && keep(receipts) ? receipts : undefined,
-    );
+    const write = await repack(found, () => undefined);
     await this.#write([write, mark], { sync: false });
     this.#bundles.forget(found.first);
   }

@@ -14,7 +14,7 @@ import { isCompact, openBundle, packBundle } from './formats.js';
 import { heightKey, keyIn, rangeOf, SPACE } from './keys.js';
 import type { Kv, KvEntry, KvRange, KvWrite, WriteInTurn } from './kv.js';
 import { type BlockParts, headerOf } from './parts.js';
-import { isRetained, type Kept, type Retention } from './retention.js';
+import type { Retention } from './retention.js';
 import { readTip, type Tip, tipWrite } from './tip.js';
 import type { TxIndex } from './txIndex.js';
 
@@ -98,11 +98,11 @@ export class EarlierBlocks {
     return (this.#needs.store.firstBlock() ?? 0n) > this.#base;
   }
 
-  /** Stores the next blocks as one bundle. `isOld`: the node would prune all of them. */
-  async add(blocks: readonly EarlierBlock[], isOld: boolean): Promise<void> {
+  /** Stores the next blocks as one bundle. */
+  async add(blocks: readonly EarlierBlock[]): Promise<void> {
     const { end: first, bodiesFrom } = this.#mark;
     const end = first + BigInt(blocks.length);
-    const isPruned = bodiesFrom === first && (isOld || this.#hasPruned());
+    const isPruned = bodiesFrom === first && this.#hasPruned();
     const { packed } = await packBundle(blocks.map((block) => selectParts(block, isPruned)));
     const writes: KvWrite[] = [seal(heightKey(SPACE.bundle, first), first, packed)];
     for (const block of blocks) writes.push(sealHeightOfHash(block));
@@ -234,8 +234,7 @@ export class EarlierBlocks {
   async #ageLikeStore(signal: AbortSignal): Promise<void> {
     if (!this.#hasPruned()) return;
     const { kv, store } = this.#needs;
-    const { retention } = store;
-    const dropped = (['bills', 'events'] as const).find((kept) => retention.findFirst(kept) > 0n);
+    const dropped = store.retention.findFirst('bills') > 0n;
     let first = dropped ? 1n : this.#mark.bodiesFrom;
     while (first < this.#mark.end) {
       const from = heightKey(SPACE.bundle, first);
@@ -248,14 +247,12 @@ export class EarlierBlocks {
   }
 
   /** Returns the first height after the bundle. */
-  async #pruneBundle(first: bigint, dropped: Kept | undefined): Promise<bigint> {
+  async #pruneBundle(first: bigint, dropped: boolean): Promise<bigint> {
     const { kv, txIndex } = this.#needs;
     const key = heightKey(SPACE.bundle, first);
     const bundle = openBundle(present(readSealed(kv, key), 'earlier blocks have no gap').payload);
     const writes = [
-      await repack({ first, bundle }, (receipts) =>
-        receipts && dropped && !isRetained(receipts, dropped) ? undefined : receipts,
-      ),
+      await repack({ first, bundle }, (receipts) => (dropped ? undefined : receipts)),
     ];
     for (let place = 0; place < bundle.length; place++) {
       const [height, header] = [first + BigInt(place), bundle.part(place, 'header')];

@@ -11,7 +11,7 @@ import type { Chain } from '../../../state/src/chain.js';
 import { listAccountErasure } from '../billIndex/accounts.js';
 import { forEachTotal, TotalLines } from '../query/totalLines.js';
 import { archiveSome } from './archiving.js';
-import { pruneSome, timeOf } from './prune.js';
+import { pruneBelow, timeOf } from './prune.js';
 import type { BlockStore } from './store.js';
 import { decodeReceipts, type Receipt } from '../../../core/src/block.js';
 import { showLine } from '../../../rpc/src/methods/show.js';
@@ -113,8 +113,8 @@ export async function expireBundle(
   const next = present(store.archive.findBundleEnd(first), 'expired blocks are in the archive');
   if (next > end) return false;
   await keepLastTotals(store, first, next);
-  while ((await pruneSome(store, { chainId, keepMs: -1n, end: next })) > 0);
-  await store.retention.drop('bills', first, next);
+  await pruneBelow(store, chainId, next);
+  await store.retention.drop(first, next);
   return true;
 }
 

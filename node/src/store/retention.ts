@@ -1,27 +1,16 @@
-// Drops the receipts of pruned blocks after the retention periods that the operator has set
-// (consensus 8.2e), one bundle of the archive at a time. Headers and certificates always stay.
-import { decodeReceipts } from '../../../core/src/block.js';
+// Drops the receipts of expired blocks (retention 4), one bundle at a time, and knows
+// which receipts a store lacks (consensus 8.2e). Headers and certificates always stay.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { isLineOf } from '../../../core/src/receipt.js';
 import type { Archive } from './archive.js';
 import { readSealed, seal } from './envelope.js';
 import { keyIn, SPACE } from './keys.js';
 import type { Kv, KvWrite } from './kv.js';
 
-/** `events`: all receipts but those that prove bills. `bills`: those too. */
+/** `bills`: all receipts. `events`: all but those that prove bills, in stores up to 0.10.0. */
 export type Kept = 'events' | 'bills';
-
-/** How long each is kept; undefined: for ever. */
-export type RetentionDays = Readonly<Partial<Record<Kept, number | undefined>>>;
 
 const MARKS = { events: SPACE.eventsFrom, bills: SPACE.billsFrom } as const;
 const NOTHING = new Uint8Array(0);
-
-/** The proof of a line needs the hashes of all receipts in its block, so they stay together. */
-const hasBills = (bytes: Uint8Array): boolean =>
-  decodeReceipts(bytes, true)?.some(({ lines }) =>
-    lines.some((line) => isLineOf(line, 'total', NOTHING) || isLineOf(line, 'settlement', NOTHING)),
-  ) ?? true;
 
 /** `from`: the first height from which the node has all events. */
 export const createDroppedError = (height: bigint, from?: bigint): ProtocolError =>
@@ -31,16 +20,12 @@ export const createDroppedError = (height: bigint, from?: bigint): ProtocolError
     { height: `${height}`, ...(from !== undefined && { from: `${from}` }) },
   );
 
-/** Whether the receipts of a block outlast the retention period of `dropped`. */
-export const isRetained = (receipts: Uint8Array, dropped: Kept): boolean =>
-  dropped === 'events' && hasBills(receipts);
-
 export class Retention {
   /** The store never had the first receipts, so its indexes lack their entries. */
   isCopied: boolean;
   readonly #archive: Archive;
   readonly #from: Record<Kept, bigint>;
-  #rewritten: Partial<Record<Kept, readonly [bigint, bigint]>> = {};
+  #rewritten: readonly [bigint, bigint] | undefined;
 
   constructor(kv: Kv, archive: Archive) {
     this.#archive = archive;
@@ -61,12 +46,11 @@ export class Retention {
   }
 
   /** `first` and `end` are those of the next bundle, all of whose blocks are pruned. */
-  async drop(kept: Kept, first: bigint, end: bigint): Promise<void> {
+  async drop(first: bigint, end: bigint): Promise<void> {
     // Before the write: a reader must not take for damage what has just gone.
-    this.#from[kept] = end;
-    const mark = seal(keyIn(MARKS[kept]), end, NOTHING);
-    await this.#archive.dropReceipts(first, (receipts) => isRetained(receipts, kept), mark);
-    this.#rewritten[kept] = [this.#rewritten[kept]?.[0] ?? first, end];
+    this.#from.bills = end;
+    await this.#archive.dropReceipts(first, seal(keyIn(MARKS.bills), end, NOTHING));
+    this.#rewritten = [this.#rewritten?.[0] ?? first, end];
   }
 
   /** For a history that was copied without the receipts below `end` (earlier.ts). */
@@ -78,10 +62,10 @@ export class Retention {
     );
   }
 
-  /** The ranges of heights whose bundles were rewritten since the last call. */
-  takeRewritten(): readonly (readonly [bigint, bigint])[] {
-    const ranges = Object.values(this.#rewritten);
-    this.#rewritten = {};
-    return ranges;
+  /** The range of heights whose bundles were rewritten since the last call. */
+  takeRewritten(): readonly [bigint, bigint] | undefined {
+    const range = this.#rewritten;
+    this.#rewritten = undefined;
+    return range;
   }
 }

@@ -242,9 +242,9 @@ export class BlockStore {
     this.#compacted = { pruned, archived };
     const between = (space: Space, from: bigint, to: bigint) =>
       this.#kv.compact({ from: heightKey(space, from), to: heightKey(space, to) });
-    if (pruned > archived) await between(SPACE.block, 0n, pruned);
     if (pruned > before.pruned) await between(SPACE.bundle, before.pruned, pruned);
-    for (const [from, to] of this.retention.takeRewritten()) await between(SPACE.bundle, from, to);
+    const rewritten = this.retention.takeRewritten();
+    if (rewritten !== undefined) await between(SPACE.bundle, ...rewritten);
     if (archived > before.archived)
       for (const name of PART_NAMES) await between(SPACE[name], 0n, archived);
   }

@@ -1,5 +1,5 @@
 // Whether any node still has the first blocks of the chain with their transactions. Nobody needs
-// them to trade, but once the last node has pruned them they are gone for good: who runs such a
+// them to trade, but once the last node has lost them they are gone for good: who runs such a
 // node is told (consensus 8.2e).
 import { encode } from '../../../core/src/codec/codec.js';
 import type { PublicKey } from '../../../core/src/ids.js';
