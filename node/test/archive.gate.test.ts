@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
-import { keyText, toHex, u64be } from '../../core/src/bytes.js';
+import { toHex, u64be } from '../../core/src/bytes.js';
 import { ZERO_HASH } from '../../core/src/hash.js';
 import { person } from '../../state/test/harness.js';
 import { transferOf } from '../../state/test/trade.js';
@@ -17,11 +17,11 @@ import { BlockStore } from '../src/store/store.js';
 import { Both } from './kept.js';
 import type { MemoryKv } from './memoryStore.js';
 
-const NOW = { keepMs: 0n, least: 1n };
+const NOW = { keepMs: 0n, least: 1n, most: 128 };
 const DAMAGED = { code: 'STORE_DAMAGED' };
 const TIP = 270n;
 
-/** The rules whose blocks are stored as release 0.6.0 stores them; newer ones: columns.test.ts. */
+/** The rules whose transactions have index records of their own; newer ones: columns.test.ts. */
 const RULES = 5;
 const both = new Both(RULES);
 const { chainId } = both.chain.at.chain;
@@ -41,8 +41,6 @@ const { txIds } = both.whole;
 const firstId = present(txIds[0], 'a transaction');
 
 const open = (kv: MemoryKv): BlockStore => new BlockStore(kv, () => undefined);
-const tagIn = (kv: MemoryKv) =>
-  /tip\/\d/.exec(keyText(present(kv.get(keyIn(SPACE.tip)), 'a tip')))?.[0];
 const shortKey = (id: Uint8Array) => keyIn(SPACE.shortLocation, id.subarray(0, 5));
 const checkAll = (store: BlockStore) =>
   checkStore(store, { linksOf, depth: Number.POSITIVE_INFINITY });
@@ -105,14 +103,14 @@ test('cut off after any write, it has everything and goes on', async () => {
   const [write, cuts] = [kv.write.bind(kv), [] as MemoryKv[]];
   kv.write = (writes) => write(writes).then(() => void cuts.push(kv.copy()));
   await archived(kv);
-  assert.deepEqual(cuts.map(tagIn), ['tip/2', 'tip/2']);
+  assert.equal(cuts.length, 2);
   for (const cut of cuts) {
     assert.deepEqual(told(open(cut)), told(both.whole.store));
     assert.equal((await archived(cut)).size(), kv.size());
   }
 });
 
-test('a block on its way to the disk stays the tip, and older programs stay out', async () => {
+test('a block on its way to the disk stays the tip', async () => {
   const kv = both.whole.kv.copy();
   const [store, write] = [open(kv), kv.write.bind(kv)];
   kv.write = async (writes) => {
@@ -126,9 +124,7 @@ test('a block on its way to the disk stays the tip, and older programs stay out'
       ...{ stateWrites: [], txIds: [], indexWrites: [] },
     });
   await Promise.all([commit(TIP + 1n), archiveSome(store, NOW)]);
-  assert.deepEqual([open(kv).tip()?.height, tagIn(kv)], [TIP + 1n, 'tip/2']);
-  await commit(TIP + 2n);
-  assert.equal(tagIn(kv), 'tip/2');
+  assert.equal(open(kv).tip()?.height, TIP + 1n);
 });
 
 test('ids that begin alike are told apart', async () => {
@@ -153,12 +149,12 @@ test('reliability D14: damage in the archive is never an answer', async () => {
   assert.throws(() => open(kv).receipts(5n), DAMAGED);
 });
 
-test('a running node leaves a week to go back, and the newest 1,000 blocks', async () => {
+test('a running node archives after a week, but not the newest 1,000 blocks', async () => {
   const long = new Both(RULES);
   const { store } = long.whole;
-  for (let height = 1n; height <= 1130n; height++) await long.block(height);
+  for (let height = 1n; height <= 1520n; height++) await long.block(height);
   const ends: bigint[] = [];
-  for (const day of [6n, 8n, 14n, 15n, 30n]) {
+  for (const day of [6n, 8n, 30n]) {
     await long.block(day * DAY_MS);
     let look = (): void => undefined;
     const timers = { after: (_: number, action: () => void) => ((look = action), () => undefined) };
@@ -173,19 +169,5 @@ test('a running node leaves a week to go back, and the newest 1,000 blocks', asy
     await ageing.stop();
     ends.push(store.archive.end);
   }
-  assert.deepEqual(ends, [0n, 0n, 0n, 129n, 129n]);
-});
-
-test('the week to go back outlasts a restart, begins anew after an older program', async () => {
-  const long = new Both(RULES);
-  const { store, kv } = long.whole;
-  for (let height = 1n; height <= 130n; height++) await long.block(height);
-  await long.block(8n * DAY_MS);
-  assert.equal(await archiveSome(store, { least: 1n }), 0);
-  await long.block(16n * DAY_MS);
-  assert.equal(await archiveSome(open(kv.copy()), { least: 1n }), 128);
-  const write = kv.write.bind(kv);
-  kv.write = (writes) => write(writes.filter(({ key }) => key[0] !== SPACE.archiveWanted));
-  await long.block(17n * DAY_MS);
-  assert.equal(await archiveSome(open(kv.copy()), { least: 1n }), 0);
+  assert.deepEqual(ends, [0n, 513n, 513n]);
 });

@@ -83,7 +83,6 @@ before(async () => {
   chain = readJson('chain.json');
   genesis = readGenesis(readJson('genesis.json'));
   const store = await openStore(join(centre, 'data'), assert.fail);
-  store.archive.wantedSince(1n);
   while ((await archiveSome(store, { keepMs: CHAIN_DAY_MS })) > 0);
   await store.close();
   await runUntilIndexed();

@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { ChainMs } from '../../core/src/amount.js';
-import { present } from '../../core/src/assert.js';
 import { receiptsField } from '../../core/src/block.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { ProtocolError } from '../../core/src/errors.js';
@@ -286,7 +285,6 @@ async function compare(site: Site, random: Random, startMs: bigint): Promise<voi
 }
 
 async function age({ store, at }: Site, random: Random, retains: boolean): Promise<void> {
-  store.archive.wantedSince(present(store.tip(), 'a tip').base);
   const least = BigInt(random.between(2, 40));
   while ((await archiveSome(store, { keepMs: 0n, least, most: random.between(8, 40) })) > 0);
   if (!retains) return;

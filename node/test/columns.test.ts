@@ -18,8 +18,10 @@ import { type Bid, revealOf, sealOf } from '../../state/test/trade.js';
 import { syncRequest } from '../src/net/wire.js';
 import { TotalLines } from '../src/query/totalLines.js';
 import { linksOf } from '../src/start.js';
+import { repack } from '../src/store/archive.js';
 import { archiveSome } from '../src/store/archiving.js';
 import { checkStore } from '../src/store/check.js';
+import { unseal } from '../src/store/envelope.js';
 import { openBundle } from '../src/store/formats.js';
 import { heightKey, keyIn, SPACE } from '../src/store/keys.js';
 import { DAY_MS, pruneBelow } from '../src/store/prune.js';
@@ -178,7 +180,7 @@ test('consensus 8.2e: pruned before, after, and up to the middle of a bundle', a
   }
 });
 
-test('consensus 8.2e: a store without its old events still proves bills, until they expire', async () => {
+test('consensus 8.2e: without old events, a store proves bills until they expire', async () => {
   const kv = whole.kv.copy();
   await pruneTo(await archive(open(kv)), END);
   const before = readAll(open(kv));
@@ -216,15 +218,19 @@ test('cut off after any write, the store is whole and reaches the same end', asy
   }
 });
 
-// The first program that wrote columns made the file. Never make it again: archives hold the like.
-test('a stored bundle still gives the transactions and receipts that its headers name', () => {
-  const file = new URL('../../../test/vectors/archive/columns.bundle', import.meta.url);
-  const bundle = openBundle(readFileSync(file));
-  assert.equal(bundle.length, 30);
-  for (let place = 0; place < bundle.length; place++) {
-    const block = present(decodeBlock(present(bundle.part(place, 'block'), 'bytes')), 'a block');
-    const receipts = decodeReceipts(present(bundle.part(place, 'receipts'), 'bytes'));
-    assert.equal(toHex(txRootOf(block)), toHex(block.head.txRoot));
-    assert.equal(toHex(receiptRootOf(receipts ?? [])), toHex(block.head.receiptRoot));
-  }
-});
+// Releases made these files. Never make them again: archives hold the like.
+for (const [format, length] of Object.entries({ columns: 30, whole: 8 }))
+  test(`a stored bundle in the format ${format} gives what its headers name`, async () => {
+    const file = new URL(`../../../test/vectors/archive/${format}.bundle`, import.meta.url);
+    const bundle = openBundle(readFileSync(file));
+    assert.equal(bundle.length, length);
+    for (let place = 0; place < bundle.length; place++) {
+      const block = present(decodeBlock(present(bundle.part(place, 'block'), 'bytes')), 'a block');
+      const receipts = decodeReceipts(present(bundle.part(place, 'receipts'), 'bytes'));
+      assert.equal(toHex(txRootOf(block)), toHex(block.head.txRoot));
+      assert.equal(toHex(receiptRootOf(receipts ?? [])), toHex(block.head.receiptRoot));
+    }
+    const { key, value } = await repack({ first: 1n, bundle }, () => undefined);
+    const expired = openBundle(unseal(key, present(value, 'a record')).payload);
+    assert.deepEqual(expired.part(length - 1, 'header'), bundle.part(length - 1, 'header'));
+  });

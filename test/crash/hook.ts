@@ -202,7 +202,6 @@ interface LevelCalls {
 /** What a write to the store is about: the first of these that is in it. */
 const KINDS: readonly (readonly [space: number, name: string])[] = [
   [SPACE.archived, 'a bundle'],
-  [SPACE.archiveWanted, 'since when an archive is wanted'],
   [SPACE.tip, 'a block'],
   [SPACE.pruned, 'pruned blocks'],
   [SPACE.bundle, 'dropped receipts'],

@@ -16,7 +16,7 @@ import {
 import { hash as hashField } from '../../../core/src/fields.js';
 import { isSetOf } from '../../../state/src/draw.js';
 import { fitsHeader, decodeBlock, decodeReceipts } from '../../../core/src/block.js';
-import { headerOf, listTxIds } from '../store/parts.js';
+import { listTxIds } from '../store/parts.js';
 import type { EarlierBlock, EarlierHeader } from '../store/earlier.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { type FirstTotal, TotalLines, forEachTotal } from '../query/totalLines.js';
@@ -36,7 +36,7 @@ import { createSetEntry, decodeSet } from '../engine/pastSets.js';
 import { decodeCertificate } from '../../../core/src/vote.js';
 import { equalBytes, keyText, toHex } from '../../../core/src/bytes.js';
 import { findAnnulment } from '../../../core/src/annulment.js';
-import { findBundleLimits } from '../store/archiving.js';
+import { BUNDLE_LIMITS } from '../store/archiving.js';
 import { findOwnExpiry } from '../ownRetention.js';
 import { isCompact } from '../store/formats.js';
 import { listFirstValidators } from '../snapshot/setChanges.js';
@@ -143,9 +143,11 @@ export class HistoryCopy {
       validators: sent.validators ?? validators,
       peaks: parent ? appendPeak(peaks, head.parentHash) : peaks,
     };
-    const limits = findBundleLimits(headerOf(this.#blocks[0]?.blockBytes) ?? sent.header);
     const count = this.#headers.length + this.#blocks.length;
-    if (count >= (historyLimits?.bundleBlocks ?? limits.blocks) || this.#bundleBytes > limits.bytes)
+    if (
+      count >= (historyLimits?.bundleBlocks ?? BUNDLE_LIMITS.blocks) ||
+      this.#bundleBytes > BUNDLE_LIMITS.bytes
+    )
       await this.#storeBundle();
     return undefined;
   }

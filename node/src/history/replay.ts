@@ -14,7 +14,7 @@ import type { CryptoBackend } from '../../../platform/src/crypto/backend.js';
 import type { Executor } from '../engine/executor.js';
 import { type OfflineEngine, openOfflineEngine } from '../engine/offline.js';
 import { correctNotes } from '../query/forgotten.js';
-import { findBundleLimits } from '../store/archiving.js';
+import { BUNDLE_LIMITS } from '../store/archiving.js';
 import type { EarlierBlock } from '../store/earlier.js';
 import { openLevel } from '../store/level.js';
 import { headerOf } from '../store/parts.js';
@@ -151,15 +151,14 @@ export class Replay {
 
   async #collect(block: EarlierBlock): Promise<void> {
     const { bundleBlocks, checkpointBytes, unsavedBytes } = this.#limits;
-    const limits = findBundleLimits(headerOf((this.#bundle[0] ?? block).blockBytes));
     const bytes = measureBlock(block);
     this.#bundle.push(block);
     this.#bundleBytes += bytes;
     this.#bytesSinceCheckpoint += bytes;
     // A checkpoint needs a bundle that ends with the newest block, so the next size is a guess.
     const isFull =
-      this.#bundle.length >= Math.min(limits.blocks, bundleBlocks) ||
-      this.#bundleBytes + bytes > limits.bytes;
+      this.#bundle.length >= Math.min(BUNDLE_LIMITS.blocks, bundleBlocks) ||
+      this.#bundleBytes + bytes > BUNDLE_LIMITS.bytes;
     if (!isFull) return;
     const isDue =
       this.#bytesSinceCheckpoint >= checkpointBytes || this.#scratch.unsavedBytes >= unsavedBytes;

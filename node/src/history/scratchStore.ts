@@ -140,7 +140,7 @@ export class ScratchStore extends BlockStore {
     const { height, hash, stateRoot } = this.newest;
     const writes = [
       ...sealBlock({ ...this.newest, stateWrites: [], indexWrites: [] }),
-      tipWrite({ height, hash, stateRoot, base: height }, false),
+      tipWrite({ height, hash, stateRoot, base: height }),
     ];
     for (const records of this.#records.listSlices()) writes.push(...records);
     for (const leaves of this.#leaves.listSlices()) {

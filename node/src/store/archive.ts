@@ -13,7 +13,6 @@ import type { Kv, KvWrite, WriteInTurn } from './kv.js';
 import { endOf, type Found, OpenBundles } from './openBundles.js';
 import { type BlockParts, listTxIds, PART_NAMES } from './parts.js';
 import { type Resume, SlicedReader, UNPACED, unpackInSlices } from './reading.js';
-import { readTip, tipWrite } from './tip.js';
 
 /** Of an id. One that begins like an earlier one keeps its long record. */
 const SHORT_BYTES = 5;
@@ -31,7 +30,6 @@ export class Archive {
   readonly #kv: Kv;
   readonly #write: WriteInTurn;
   #end: bigint;
-  #wantedSince: bigint | undefined;
   readonly #bundles: OpenBundles;
   readonly #reader: SlicedReader;
 
@@ -41,25 +39,11 @@ export class Archive {
     this.#bundles = new OpenBundles(kv);
     this.#reader = new SlicedReader(this.#bundles);
     this.#end = readSealed(kv, keyIn(SPACE.archived))?.height ?? 0n;
-    const wanted = readSealed(kv, keyIn(SPACE.archiveWanted));
-    if (wanted !== undefined && wanted.height === readTip(kv)?.height)
-      this.#wantedSince = readU64be(wanted.payload);
   }
 
   /** First height that is not in it; 0 while it is empty. */
   get end(): bigint {
     return this.#end;
-  }
-
-  /** The tip at the first time that this was called since an older program stored a block. */
-  wantedSince(tip: bigint): bigint {
-    return (this.#wantedSince ??= tip);
-  }
-
-  /** For the batch of a block, while the first bundle waits: an older program writes none. */
-  notesOf(height: bigint): readonly KvWrite[] {
-    if (this.#wantedSince === undefined || this.#end > 0n) return [];
-    return [seal(keyIn(SPACE.archiveWanted), height, u64be(this.#wantedSince))];
   }
 
   /** A pruned block stays in its bundle until the last one there is pruned. */
@@ -120,12 +104,10 @@ export class Archive {
         writes.push({ key, value }, { key: keyIn(SPACE.locationOfTx, id) });
       }
     });
-    // Before: a reader must find here what has just gone, and the next block must keep the tag.
+    // Before: a reader must find here what has just gone.
     this.#end = endOf({ first, bundle });
     writes.push(seal(keyIn(SPACE.archived), this.#end, NOTHING));
-    // In its turn: a block may be on its way to the disk.
-    const tip = () => tipWrite(present(readTip(this.#kv), 'a store with blocks has a tip'), true);
-    await this.#write(() => [...writes, tip()], { sync: true });
+    await this.#write(writes, { sync: true });
   }
 
   /** Takes in the bundles below `end` (earlier.ts). Returns the record that makes this last. */

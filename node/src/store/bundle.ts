@@ -1,25 +1,21 @@
 // Blocks that follow each other in one compressed record (decision 0038): accounts, fields of
 // headers and signatures of certificates then stand there once. The ids of transactions are cut out
 // of the receipts, since the block gives them again. What comes out is byte for byte what went in.
-// This is the format that release 0.6.0 reads; blocks of newer rules go into columns/.
+// Releases up to 0.10.0 wrote this format for rules before version 6. It is only read.
 import { brotliDecompressSync } from 'node:zlib';
 import { present } from '../../../core/src/assert.js';
 import {
   bin,
   decode,
-  encode,
   list,
   optional,
   record,
   u32,
   type ValueOf,
 } from '../../../core/src/codec/codec.js';
-import { HASH_BYTES } from '../../../core/src/hash.js';
-import { compress } from './columns/column.js';
 import { type BlockParts, type Bundle, headerOf, listTxIds } from './parts.js';
 
-/** Part of the form: a reader looks so far back for the bundle of a height. */
-export const BUNDLE_BLOCKS = 128;
+const BUNDLE_BLOCKS = 128;
 const MOST = 2 ** 30;
 
 const bytes = bin({ maxLength: MOST });
@@ -42,26 +38,6 @@ const bundleField = record('bundle', {
 });
 type Content = ValueOf<typeof bundleField>;
 type Cut = Content['receipts'][number];
-
-/** The receipt of a transaction begins with its id, and its lines name it as their cause. */
-function cutOut(receipts: Uint8Array, ids: readonly Uint8Array[]): Cut {
-  const all = Buffer.from(receipts.buffer, receipts.byteOffset, receipts.length);
-  const kept: Uint8Array[] = [];
-  let at = 0;
-  const cuts = ids.map((id, i) => {
-    const nextId = ids[i + 1];
-    const end = nextId === undefined ? -1 : all.indexOf(nextId, at);
-    const own = end < 0 ? all : all.subarray(0, end);
-    const gaps: number[] = [];
-    for (let found = own.indexOf(id, at); found >= 0; found = own.indexOf(id, at)) {
-      kept.push(all.subarray(at, found));
-      gaps.push(found - at);
-      at = found + HASH_BYTES;
-    }
-    return gaps;
-  });
-  return { rest: Buffer.concat([...kept, all.subarray(at)]), cuts };
-}
 
 function putBack({ rest, cuts }: Cut, ids: readonly Uint8Array[]): Uint8Array {
   const pieces: Uint8Array[] = [];
@@ -110,11 +86,4 @@ export class WholeBundle implements Bundle {
       this.txIds(place),
     );
   }
-}
-
-export function packWhole(blocks: readonly BlockParts[]): Promise<Uint8Array> {
-  const receipts = blocks.map((one) =>
-    cutOut(present(one.receipts, 'this format keeps all receipts'), listTxIds(one.block)),
-  );
-  return compress(encode(bundleField, { blocks, receipts }));
 }

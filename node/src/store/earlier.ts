@@ -217,7 +217,7 @@ export class EarlierBlocks {
       const listWrites = (): readonly KvWrite[] => {
         const tip = present(readTip(kv), 'a store with a base has a tip');
         return [
-          tipWrite({ ...tip, base: 1n }, true),
+          tipWrite({ ...tip, base: 1n }),
           archived,
           ...expired,
           { key: MARK_KEY },

@@ -1,22 +1,16 @@
-// Chooses between the two formats of a bundle, and checks a new bundle before the originals go.
+// Opens a bundle of either format, and checks a new bundle before the originals go.
 import { setImmediate as pause } from 'node:timers/promises';
 import { assert } from '../../../core/src/assert.js';
 import { decodeHeader } from '../../../core/src/header.js';
-import { packWhole, WholeBundle } from './bundle.js';
+import { WholeBundle } from './bundle.js';
 import { ColumnBundle, COLUMNS_MARK, packColumns } from './columns/bundle.js';
-import {
-  type BlockParts,
-  type Bundle,
-  FIRST_COMPACT_VERSION,
-  headerOf,
-  PART_NAMES,
-} from './parts.js';
+import { type BlockParts, type Bundle, FIRST_COMPACT_VERSION, PART_NAMES } from './parts.js';
 import { unpackInSlices } from './reading.js';
 
 export const openBundle = (packed: Uint8Array): Bundle =>
   packed[0] === COLUMNS_MARK ? new ColumnBundle(packed) : new WholeBundle(packed);
 
-/** Whether a bundle that begins with this header goes into columns. */
+/** Whether the transactions of this header's block are in the short index (txIndex.ts). */
 export const isCompact = (header: Uint8Array | undefined): boolean =>
   ((header && decodeHeader(header)?.version) ?? 0) >= FIRST_COMPACT_VERSION;
 
@@ -37,17 +31,14 @@ function readParts(bundle: Bundle, place: number): BlockParts {
 export async function packBundle(
   blocks: readonly BlockParts[],
 ): Promise<{ readonly packed: Uint8Array; readonly bundle: Bundle }> {
-  const needsColumns =
-    isCompact(blocks[0]?.header ?? headerOf(blocks[0]?.block)) ||
-    blocks.some(({ receipts }) => receipts === undefined);
-  const packed = await (needsColumns ? packColumns(blocks) : packWhole(blocks));
+  const packed = await packColumns(blocks);
   const bundle = openBundle(packed);
   for (const [place, parts] of blocks.entries()) {
     await unpackInSlices(bundle, { name: 'block', place });
     const back = readParts(bundle, place);
     const isWhole = PART_NAMES.every((name) => isSame(parts[name], back[name]));
     assert(isWhole, 'a bundle gives back what went in');
-    if (needsColumns) await pause();
+    await pause();
   }
   return { packed, bundle };
 }

@@ -24,7 +24,7 @@ export const SPACE = {
   bundle: 0x0d,
   shortLocation: 0x0e,
   archived: 0x0f,
-  archiveWanted: 0x10,
+  // Stores of releases up to 0.10.0 can have a record in 0x10, which nothing reads.
   /** Keys of the leaves that a block wrote (changes.ts). */
   changes: 0x11,
   /** Rows of the layout `sheets` (sheets.ts). */

@@ -4,7 +4,7 @@ import { txIdOf } from '../../../core/src/tx.js';
 import { headerBytesIn } from '../../../rpc/src/methods/read.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 
-/** Releases up to 0.6.0 stop before this rules version, so its blocks need not suit them. */
+/** Blocks of older rules have an index record for each transaction and each running total. */
 export const FIRST_COMPACT_VERSION = 6;
 
 /** All that is stored under a height. */

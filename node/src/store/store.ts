@@ -169,8 +169,7 @@ export class BlockStore {
       ...(batch.sheetWrites ?? []),
       ...(indexed?.writes ?? batch.txIds.map((id, i) => sealLocation(id, height, i))),
       ...this.changes.notesOf(height, batch.stateWrites),
-      ...this.archive.notesOf(height),
-      tipWrite(tip, this.archive.end > 0n),
+      tipWrite(tip),
       ...(settled === undefined ? [] : [wholeMark(settled)]),
       ...dropped.map(journalDrop),
     ];

@@ -1,5 +1,5 @@
 // The record of the newest block. Every version reads it first, so its tag keeps a program out of a
-// store that it would misread: "tip/2" has an archive (decision 0038).
+// store that it would misread. Earlier releases wrote "tip/1" until they had an archive.
 import {
   bin,
   encode,
@@ -36,9 +36,5 @@ export function readTip(kv: Kv): Tip | undefined {
   return tip;
 }
 
-export const tipWrite = (tip: Tip, hasArchive: boolean): KvWrite =>
-  seal(
-    keyIn(SPACE.tip),
-    tip.height,
-    encode(tipField, { tag: hasArchive ? 'tip/2' : 'tip/1', ...tip }),
-  );
+export const tipWrite = (tip: Tip): KvWrite =>
+  seal(keyIn(SPACE.tip), tip.height, encode(tipField, { tag: 'tip/2', ...tip }));

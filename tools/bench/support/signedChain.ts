@@ -215,8 +215,6 @@ async function addDays(
   for (let day = fromDay; day < days; day++) {
     for (let period = 0; period < periodsOfDay; period++)
       await maker.runPeriod(traders, firstPeriod + day * periodsOfDay + period);
-    // A running node has waited for a week already when its first blocks become old enough.
-    store.archive.wantedSince(1n);
     while ((await archiveSome(store)) > 0);
     console.error(`day ${day + 1} of ${days}: block ${maker.tip.height}`);
   }
