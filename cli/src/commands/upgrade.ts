@@ -12,10 +12,18 @@ import { upgradeText } from '../../../node/src/upgrades/file.js';
 import { wholeNumber } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { type KeyOptions, openSigner } from '../../../operator/src/keys/keystore.js';
-import { type JsonOption, printJson, printLine } from '../../../platform/src/print.js';
+import {
+  type JsonOption,
+  printDiagnostic,
+  printJson,
+  printLine,
+} from '../../../platform/src/print.js';
 import { proposeLayout } from '../governance/layout.js';
-import { openNode, propose as proposeTo } from '../governance/proposal.js';
-import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
+import { confirmProposal, openNode, propose as proposeTo } from '../governance/proposal.js';
+import { timeOf } from '../../../operator/src/chainTime.js';
+import { addGivenName } from '../../../operator/src/givenNames.js';
+import { listUnreadyPrograms } from '../../../operator/src/governance/readiness.js';
+import type { Actor, SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { blocksIn, paceOf } from '../upgrade/height.js';
 import { installIn, type NodeFolders, readAll } from '../upgrade/install.js';
 import { targetOf } from '../upgrade/target.js';
@@ -36,6 +44,7 @@ export function register(program: Command): void {
         'chain',
     )
     .option('--hours <n>', 'without --height: in about so many hours; a sole validator needs one')
+    .option('--yes', 'propose even if machines or homes would stop under the new rules')
     .addHelpText('after', PROPOSE_HELP)
     .action(propose);
   withSubmit(upgrade.command('layout'))
@@ -83,8 +92,9 @@ export function register(program: Command): void {
 
 const PROPOSE_HELP = `
 A trading centre or a validator can propose an upgrade; on its machine, --config or --dir finds its
-key. The validators vote with "busbar approve". Every program that does not support the new rules
-must be updated before the upgrade height.
+key. The validators vote with "busbar approve". Every program that does not know the new rules stops
+at the upgrade height, until it is updated. The command lists the machines and homes that have not
+reported that they know them, and then proposes only if you accept that list.
 
 Example:
   $ busbar upgrade propose --config /etc/busbar/node.toml`;
@@ -109,6 +119,20 @@ interface ProposeOptions extends SubmitOptions {
   readonly to?: string;
   readonly height?: string;
   readonly hours?: string;
+  readonly yes?: boolean;
+}
+
+/** Throws USAGE unless every program knows the version, or the operator accepts the others. */
+async function confirmUnready(actor: Actor, target: number): Promise<void> {
+  const unready = await listUnreadyPrograms(actor.client, target);
+  if (unready.length === 0) return;
+  printDiagnostic(`These have not reported that they know rules version ${target}:`);
+  for (const { kind, name, version, seenMs } of unready) {
+    const knows = version === null ? 'no version reported' : `knows version ${version}`;
+    const seen = seenMs === null ? 'never seen' : `last seen ${timeOf(actor, seenMs)}`;
+    printDiagnostic(`  ${kind} ${addGivenName(name)}: ${knows}, ${seen}`);
+  }
+  await confirmProposal('Update them first, or they will stop at the upgrade height.', {});
 }
 
 async function propose(options: ProposeOptions): Promise<void> {
@@ -116,6 +140,7 @@ async function propose(options: ProposeOptions): Promise<void> {
   const actor = await openNode(options);
   const { demo, version: from } = actor.parameters;
   const version = targetOf(Number(from), 'votes', to);
+  if (options.yes !== true) await confirmUnready(actor, version);
   const plan = await heightFor(actor.client, { height, hours, demo });
   const about = { version: String(version), height: String(plan.height), blocks: `${plan.ahead}` };
   const body = { market: '', version, height: plan.height };

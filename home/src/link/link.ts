@@ -4,6 +4,7 @@
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { ProtocolError } from '../../../core/src/errors.js';
 import { HOME_ANSWER_MS } from '../../../core/src/limits.js';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { errorOf } from '../../../rpc/src/client/http.js';
 import { followEvents, type FollowOptions } from '../../../rpc/src/client/follow.js';
 import type { TextStream } from '../../../rpc/src/server/textStream.js';
@@ -11,6 +12,13 @@ import type { HomeNode, Link } from '../../../client/src/nodes.js';
 import { Witnesses } from '../../../client/src/verify/witnesses.js';
 import { createHost, type Host, unreachable } from './host.js';
 import { objectIn, StreamSocket } from './socket.js';
+
+/** A notification, which a node of release 0.10.0 ignores (joining 1.9). */
+const RULES_REPORT = JSON.stringify({
+  jsonrpc: '2.0',
+  method: 'reportRules',
+  params: { version: NEWEST_VERSION },
+});
 
 export interface Links {
   /** One for each node, in their order. */
@@ -158,6 +166,7 @@ class NodeLink implements Link {
         if (refusal !== undefined) end(refusal);
       });
       stream.on('close', () => end(unreachable(`${this.name} ended the connection`)));
+      stream.send(RULES_REPORT);
       return opened;
     } catch (error) {
       this.#opened = undefined;

@@ -1,11 +1,12 @@
 // The port for homes (joining 1): who is heard, for how long, and what becomes of a stream. A home
 // that floods waits for its turn, one that is silent or gone loses its place, and a stranger is
 // told why it is one, and nothing else.
+import { z } from 'zod';
 import type { Served } from '../../../rpc/src/methods/serve.js';
 import { present } from '../../../core/src/assert.js';
 import { fromHex } from '../../../core/src/bytes.js';
 import type { ErrorCode } from '../../../core/src/errors.js';
-import type { PublicKey } from '../../../core/src/ids.js';
+import { type AccountId, type PublicKey, printAccount } from '../../../core/src/ids.js';
 import {
   HOME_MAX_ANSWER_BYTES,
   HOME_MAX_CALLS,
@@ -23,8 +24,10 @@ import {
 } from '../../../rpc/src/server/connection.js';
 import { createDispatch } from '../../../rpc/src/server/dispatch.js';
 import { faultText, refusal } from '../../../rpc/src/protocol/envelope.js';
+import type { Method } from '../../../rpc/src/server/method.js';
 import type { TextStream } from '../../../rpc/src/server/textStream.js';
 import type { World } from '../../../state/src/world.js';
+import { type RulesReports, UNREPORTED } from '../machines/rulesReports.js';
 import { type HomeConnection, openHomeHost } from '../net/libp2p/homeHost.js';
 import type { Counters, Log } from '../ports.js';
 import { Callers } from './callers.js';
@@ -42,6 +45,7 @@ export interface HomesOptions {
   /** The newest final state. */
   readonly world: () => World;
   readonly port: HomePort;
+  readonly rules?: Pick<RulesReports, 'noteHome'>;
   readonly log: Log;
   readonly counters: Pick<Counters, 'homes' | 'homeRefused' | 'rpcCall' | 'rpcRequest'>;
   /** For the first stream of a connection, and for a stranger to read why, ms; tests: less. */
@@ -102,7 +106,11 @@ export async function openHomes(options: HomesOptions): Promise<Homes> {
 interface Guest {
   readonly connection: HomeConnection;
   streams: number;
+  /** Set once it is served as an account, with the rules version that it has reported. */
+  home?: { readonly account: AccountId; readonly name: string; version: number };
 }
+
+const rulesReport = z.strictObject({ version: z.int().min(1).max(0xffff) });
 
 class Door {
   readonly #options: HomesOptions;
@@ -119,13 +127,33 @@ class Door {
     this.#callers = new Callers(options.world);
     const { counters } = options;
     this.#dispatch = createDispatch({
-      methods: options.port.recordHeights(householdOf(options.answers.methods)),
+      methods: {
+        ...options.port.recordHeights(householdOf(options.answers.methods)),
+        reportRules: this.#createReportMethod(),
+      },
       onBug: this.#onBug,
       onCall: counters.rpcCall,
       onRequest: counters.rpcRequest,
       maxReplyBytes: HOME_MAX_ANSWER_BYTES,
       vitalUs: HOME_VITAL_US,
     });
+  }
+
+  /** It takes no account, so a home can report only for itself (joining 1.9). */
+  #createReportMethod(): Method {
+    const call: Method['call'] = ({ session }, params) => {
+      const guest = [...this.#homes.values()].findLast(
+        ({ home }) => home !== undefined && session.accounts.has(home.name),
+      );
+      if (guest?.home) guest.home.version = (params as z.output<typeof rulesReport>).version;
+      this.#noteSeen(guest);
+      return {};
+    };
+    return { scope: 'read', params: rulesReport, isVital: true, call };
+  }
+
+  #noteSeen(guest: Guest | undefined): void {
+    if (guest?.home) this.#options.rules?.noteHome(guest.home.account, guest.home.version);
   }
 
   hasAccount(key: string): boolean {
@@ -179,7 +207,7 @@ class Door {
     });
     if (this.#strangers.has(connection)) return this.#refuse(connection, stream);
     createConnection(stream, {
-      ...this.#servedAs(connection.key),
+      ...this.#servedAs(guest),
       port: this.#options.answers.port,
       onBug: this.#onBug,
       pingMs: PING_MS,
@@ -187,11 +215,14 @@ class Door {
     });
   }
 
-  #servedAs(key: string): Pick<ConnectionNeeds, 'session' | 'dispatch'> {
+  #servedAs(guest: Guest): Pick<ConnectionNeeds, 'session' | 'dispatch'> {
+    const { key } = guest.connection;
     const { port, counters } = this.#options;
     const account = this.#callers.accountOf(publicKeyIn(key));
     if (account !== undefined) {
       port.arrived(publicKeyIn(key));
+      guest.home ??= { account, name: printAccount(account), version: UNREPORTED };
+      this.#noteSeen(guest);
       return { session: this.#callers.sessionOf(account), dispatch: this.#dispatch };
     }
     const methods = port.guestMethods(key);
@@ -220,6 +251,7 @@ class Door {
   review(): void {
     for (const { key, end } of this.#homes.keys())
       if (this.#refusalOf(key) !== undefined) end('no longer admitted');
+    for (const guest of this.#homes.values()) this.#noteSeen(guest);
   }
 
   #after(action: () => void): void {

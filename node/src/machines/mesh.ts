@@ -6,6 +6,7 @@ import type { PeerAddress, PeerInfo, Transport } from '../net/transport.js';
 import type { PeerEvents, RunningParts } from '../parts.js';
 import type { Log } from '../ports.js';
 import { MachineDirectory } from './directory.js';
+import { RulesReports } from './rulesReports.js';
 import { NetworkSurvey } from './survey.js';
 
 export interface MeshOptions {
@@ -20,6 +21,7 @@ export class Mesh {
   readonly #met: MetPeers;
   #transport: Transport | undefined;
   #survey: NetworkSurvey | undefined;
+  #rules: RulesReports | undefined;
 
   /** `named`: the peers of the genesis file and the options. */
   constructor({ dataDir, address, log }: MeshOptions, named: readonly PeerAddress[]) {
@@ -42,12 +44,16 @@ export class Mesh {
   noteConnected(peer: PeerInfo): void {
     this.#met.note(peer);
     this.directory.noteConnected(peer.key);
+    this.#rules?.noteConnected();
   }
 
   /** Returns the same events, with answers to the requests about machines. */
   beside<T extends Pick<PeerEvents, 'onRequest'>>(events: T): T {
     const onRequest: PeerEvents['onRequest'] = (peer, bytes) =>
-      this.directory.answer(bytes) ?? this.#survey?.answer(bytes) ?? events.onRequest(peer, bytes);
+      this.directory.answer(bytes) ??
+      this.#survey?.answer(bytes) ??
+      this.#rules?.answer(peer, bytes) ??
+      events.onRequest(peer, bytes);
     return { ...events, onRequest };
   }
 
@@ -55,6 +61,11 @@ export class Mesh {
     const { directory } = this;
     this.#transport = transport;
     this.#survey = new NetworkSurvey({ parts, transport, directory, named: this.#named });
+    this.#rules = new RulesReports(parts);
+  }
+
+  get rules(): RulesReports {
+    return present(this.#rules, 'the node has started');
   }
 
   survey(): Promise<NetworkView> {

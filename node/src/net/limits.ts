@@ -63,6 +63,8 @@ export const MAX_ADDRESSES_BYTES = 128 * KIB;
 export const MAX_TOLD_ADDRESSES = 3;
 /** Addresses of other machines that a node passes on to its peers. */
 export const MAX_ANNOUNCED = 16;
+/** Machines and homes whose rules version a node keeps. All of them fit one direct message. */
+export const MAX_RULES_REPORTS = 100_000;
 /** Ticks between two attempts to reach a missing centre or validator through a relay. */
 export const RELAY_EVERY_TICKS = 2;
 /** Common peers that two nodes try as their relay. */

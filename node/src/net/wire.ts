@@ -30,7 +30,7 @@ import {
   SNAPSHOT_PIECE_BYTES,
   SYNC_MAX_BLOCKS,
 } from '../../../core/src/limits.js';
-import { MAX_ANNOUNCED, MAX_LINKS } from './limits.js';
+import { MAX_ANNOUNCED, MAX_LINKS, MAX_RULES_REPORTS } from './limits.js';
 
 const certificate = bin({ maxLength: MAX_CERTIFICATE_BYTES });
 
@@ -152,6 +152,17 @@ export const surveyAnswer = record('survey answer', {
   ),
 });
 export type SurveyAnswer = ValueOf<typeof surveyAnswer>;
+
+/** The rules versions that a node knows of (consensus 8.6d). `id` is a node's key or an account. */
+export const rulesRequest = record('rules request', { what: oneOf('rules'), forwards: bool });
+export const rulesAnswer = record('rules answer', {
+  version: u32,
+  reports: list(
+    record('rules report', { id: bin({ maxLength: 32 }), version: u32, seenMs: u64 }),
+    MAX_RULES_REPORTS,
+  ),
+});
+export type RulesAnswer = ValueOf<typeof rulesAnswer>;
 
 /** Validators that cannot vote now, and why (consensus 3a.6). The answer holds no blocks. */
 export const holdsNotice = record('holds notice', {

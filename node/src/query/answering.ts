@@ -66,11 +66,13 @@ export async function openPorts(
 ): Promise<Answering> {
   const port = await homePortOf(options, parts, around);
   const answers = answersOf(options, parts, { ...around, port });
-  const homes = port && (await serveHomes(options, { parts, answers, port }));
+  const homes = port && (await serveHomes(options, { parts, answers, port, mesh: around.mesh }));
   const stopAsking = around.mesh.directory.start(parts.links);
+  const stopReports = around.mesh.rules.start();
   const closeHomes = async (): Promise<void> => {
     stopAsking();
     await homes?.close();
+    stopReports();
   };
   const { rpc, rpcUrl } = await orElse(openRpc(options, answers), closeHomes);
   return {
@@ -97,6 +99,7 @@ function answersOf(
     ...(role === undefined ? {} : { meantFor: role }),
     metrics,
     network: () => mesh.survey(),
+    listRules: () => mesh.rules.list(),
     registerCopies: copies,
     addressOf: (peer) => links?.transport.peers().find((p) => p.key === toHex(peer))?.address ?? '',
   });
@@ -111,7 +114,7 @@ function answersOf(
 async function homePortOf(
   options: ServiceOptions,
   { executor, options: { backend } }: NodeParts,
-  { mesh: { directory } }: Around,
+  { mesh: { directory, rules } }: Around,
 ): Promise<HomePort | undefined> {
   const { name, dataDir, genesis, homes } = options;
   if (homes?.listen === undefined) return undefined;
@@ -127,6 +130,8 @@ async function homePortOf(
     verify: backend.verify,
   });
   directory.findOwnHomes = () => port.own();
+  rules.listJoined = () =>
+    port.list().flatMap(({ state, home }) => (state === 'joined' && home ? [home] : []));
   return port;
 }
 
@@ -134,17 +139,18 @@ interface HomeParts {
   readonly parts: NodeParts;
   readonly answers: Served;
   readonly port: HomePort;
+  readonly mesh: Mesh;
 }
 
 async function serveHomes(
   { seed, homes, ipv6, log, counters }: ServiceOptions,
-  { parts, answers, port }: HomeParts,
+  { parts, answers, port, mesh }: HomeParts,
 ): Promise<Homes> {
   const { openHomes } = await import('../homes/homes.js');
   const listen = present(homes?.listen, 'where homes are served');
   const world = () => parts.executor.world();
   return openFor('homes.listen', () =>
-    openHomes({ seed, listen, ipv6, answers, port, world, log, counters }),
+    openHomes({ seed, listen, ipv6, answers, port, world, log, counters, rules: mesh.rules }),
   );
 }
 

@@ -45,6 +45,7 @@ export interface ViewOptions {
   /** Text for Prometheus; none unless given. */
   readonly metrics?: (() => Promise<string>) | undefined;
   readonly network?: NodeView['network'];
+  readonly listRules?: NodeView['listRules'];
   readonly addressOf: (peer: PublicKey) => string;
   readonly genesisText?: (() => string) | undefined;
   readonly liveSink?: LiveSink | undefined;

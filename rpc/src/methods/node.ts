@@ -8,6 +8,7 @@ import { bytes, count, flag, hash, integer, list, signed, stated, text } from '.
 import { method } from './method.js';
 import { networkResult, snapshotSync } from './networkForm.js';
 import { atTip, keptFor } from './read.js';
+import { rulesResult } from './rulesForm.js';
 import type { NodeView } from './view.js';
 
 const none = z.strictObject({});
@@ -157,6 +158,16 @@ export const nodeMethods = {
     params: none,
     result: networkResult,
     run: async (view) => (await view.network?.()) ?? { machines: [] },
+    forHomes: 'same',
+  }),
+  node_rules: method({
+    scope: 'operate',
+    summary:
+      'Lists the newest rules version that each machine and home has reported to any node. The ' +
+      'reports are not verified. It takes up to ten seconds.',
+    params: none,
+    result: rulesResult,
+    run: async (view) => (await view.listRules?.()) ?? { machines: [], homes: [] },
     forHomes: 'same',
   }),
   node_snapshot: method({

@@ -23,6 +23,7 @@ import type { Pace } from '../server/budget.js';
 import type { HomeInvitations } from './invitationForm.js';
 import type { Cause, Diagnosis } from './diagnosisForm.js';
 import type { NetworkView, SnapshotSyncView } from './networkForm.js';
+import type { RulesView } from './rulesForm.js';
 import type { TradeFact } from './tradeKinds.js';
 
 export interface Tip {
@@ -190,6 +191,8 @@ export interface NodeView {
   peers(): readonly PeerView[];
   /** Surveys the other machines; a node without sockets cannot. */
   readonly network?: (() => Promise<NetworkView>) | undefined;
+  /** Asks the other machines too. */
+  readonly listRules?: (() => Promise<RulesView>) | undefined;
   why(): WhyView;
   /** Changes that wait for the vote of this node (consensus 8.5). */
   unvoted(): number;

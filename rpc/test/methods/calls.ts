@@ -59,6 +59,7 @@ export function callsOf(view: NodeView, meterNumber: string): Readonly<Record<Me
     node_status: [{}],
     node_peers: [{}],
     node_network: [{}],
+    node_rules: [{}],
     node_snapshot: [{}],
     node_registerCopies: [{}],
     node_registerCopyPiece: [],
