@@ -335,7 +335,8 @@ async function expire(site: Site, random: Random): Promise<void> {
 }
 
 async function play(seed: number, kv: Kv): Promise<void> {
-  const history = drawHistory(seed);
+  // The fixed seeds reach all cases only with the histories that they drew under these rules.
+  const history = drawHistory(seed, seed === SECOND_SEED ? {} : { highestVersion: 9 });
   const [genesis, random] = [readOnce(history.genesis), createRandom(seed)];
   const site = new Site(kv, genesis, random);
   const blocks = history.blocks.slice(0, MAX_BLOCKS);
