@@ -43,9 +43,11 @@ test('other --columns replace a reading, and the audit reads the file with them'
 });
 
 test('a file that is renamed to state its direction replaces its first reading', async (t) => {
-  const { root, write, json, listDirections, listFaults } = createCommunity(t);
+  const { root, register, write, json, listDirections, listFaults } = createCommunity(t);
   const file = write(`${POINT}.csv`, formatTable('time;Wh'));
   await json('import', file, '--yes');
+  // An earlier release guessed without a question, and so recorded no answer.
+  register.run('UPDATE sources SET options = ?', '{}');
   const renamed = join(root, `${POINT} production.csv`);
   renameSync(file, renamed);
   await json('import', renamed);

@@ -239,24 +239,6 @@ export const optionsSchema = z.strictObject({
         'older blocks in the background, also after a manual import. Joining a community turns ' +
         'it on. Default: sync from the first block, and fetch no older blocks after an import.',
     ),
-  pruneAfterDays: days.describe(
-    'Delete the transactions of blocks older than this many days. Headers, certificates and ' +
-      'receipts are kept, so bills and proofs remain available. Default: never delete.',
-  ),
-  retentionDays: z
-    .strictObject({
-      events: days.describe(
-        'Also delete the receipts of pruned blocks older than this many days, except in blocks ' +
-          'that settle or correct a period. Statements remain provable; journals do not reach ' +
-          'that far back. Needs `pruneAfterDays`. Default: never delete.',
-      ),
-      bills: days.describe(
-        'Delete all receipts of pruned blocks older than this many days, so that this node no ' +
-          'longer has their bills. Needs `pruneAfterDays`. Default: never delete.',
-      ),
-    })
-    .prefault({})
-    .describe('How long a pruned node keeps its receipts.'),
   review: z
     .boolean()
     .default(true)
@@ -317,17 +299,8 @@ function freeze<T>(value: T): Frozen<T> {
   return value as Frozen<T>;
 }
 
-/** Only pruned blocks lose their receipts, so a shorter retention would silently not be kept. */
-function checkRetention<T extends NodeOptions>(options: T): T {
-  const { pruneAfterDays = Number.POSITIVE_INFINITY, retentionDays } = options;
-  for (const [name, keepDays] of Object.entries(retentionDays))
-    if (keepDays !== undefined && keepDays < pruneAfterDays)
-      throw refuse(`retentionDays.${name}`, `set pruneAfterDays to ${keepDays} or less`);
-  return options;
-}
-
 /** Options of earlier releases, which stored folders and backups still have. */
-const RETIRED_OPTIONS = ['keys.beaconFile', 'console.continuousBackups'];
+const RETIRED_OPTIONS = ['keys.beaconFile', 'console.continuousBackups', 'pruneAfterDays', 'retentionDays'];
 
 /** Deletes them from a parsed file, and returns the names of those that it had. */
 export const removeRetiredOptions = (file: unknown): string[] =>
@@ -342,7 +315,7 @@ export function checkOptions(file: unknown, overrides: Overrides = {}): NodeOpti
   const current = structuredClone(file);
   removeRetiredOptions(current);
   const parsed = optionsSchema.safeParse(merge(current, overrides));
-  if (parsed.success) return freeze(checkRetention(parsed.data));
+  if (parsed.success) return freeze(parsed.data);
   const [issue] = parsed.error.issues;
   const path = issue?.path.join('.') ?? '';
   if (issue?.code === 'unrecognized_keys') {

@@ -75,6 +75,8 @@ import { adviseUpgrade } from './upgrades/advice.js';
 import { createWaitingScreen } from './faults/screenWaiting.js';
 import { createLeftoverSweep } from './repair/leftovers.js';
 import { hasRetention } from './ownRetention.js';
+import { findStoreRole } from './roles.js';
+import { networkOf } from '../../state/src/draw.js';
 import { keepBeforeJump } from './repair/jumpCopies.js';
 
 /** What a start does before it talks to anybody. */
@@ -278,7 +280,7 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   });
   const links: OpenLinks = holdFrames(opened, base.store);
   const pulse = new Pulse({ ...base, ...options, links, peerClocks, clockGuard });
-  const heralds = new Heralds({ ...base, ...options, links, pulse });
+  const heralds = new Heralds({ ...base, ...options, links });
   const otherChains = new OtherChains({
     ...{ ...base, links, log: options.log, chainId: options.genesis.chainId },
     nameOf: peerNames(options.genesis, () => base.executor.world()),
@@ -307,7 +309,8 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   };
   peerParts = makePeerParts(linked);
   const { intake, loop, sync, outbound } = peerParts;
-  const storeWatch = new StoreWatch({ ...base, ...options, linksOf });
+  const findRole = () => findStoreRole(networkOf(base.executor.world()), base.signer.publicKey);
+  const storeWatch = new StoreWatch({ ...base, ...options, linksOf, findRole });
   const findOwnHold = () => findHold(parts, (height) => outbound.maySign(height));
   voters = new Voters({ ...base, ...options, links, findOwnHold });
   const standing = new Standing({ ...base, ...options, ...linked, peerClocks, sync, voters });
@@ -372,7 +375,7 @@ function endingOf(
   peerParts: PeerParts,
 ): Ending {
   const { options, links, pulse, keyUse, storeWatch, standing, firstBlocks } = parts;
-  const ageing = new Ageing({ ...base, ...options, chainId: options.genesis.chainId, node: base });
+  const ageing = new Ageing({ ...base, ...options, node: base });
   ageing.start();
   const indexer = new BillIndexer({
     bills: base.committer.bills,

@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { ChainMs } from '../../core/src/amount.js';
-import { present } from '../../core/src/assert.js';
 import { receiptsField } from '../../core/src/block.js';
 import { encode } from '../../core/src/codec/codec.js';
 import { ProtocolError } from '../../core/src/errors.js';
@@ -39,7 +38,8 @@ import { archiveSome } from '../src/store/archiving.js';
 import { rangeOf, SPACE } from '../src/store/keys.js';
 import type { Kv } from '../src/store/kv.js';
 import { openLevel } from '../src/store/level.js';
-import { dropSome, pruneSome, timeOf } from '../src/store/prune.js';
+import { pruneBelow, timeOf } from '../src/store/prune.js';
+import { dropBills } from './pruned.js';
 import { BlockStore } from '../src/store/store.js';
 import { expireBundle, findExpiryEnd, findFirstKept } from '../src/store/expiry.js';
 import { isMovement } from '../../core/src/movements.js';
@@ -285,12 +285,11 @@ async function compare(site: Site, random: Random, startMs: bigint): Promise<voi
 }
 
 async function age({ store, at }: Site, random: Random, retains: boolean): Promise<void> {
-  store.archive.wantedSince(present(store.tip(), 'a tip').base);
   const least = BigInt(random.between(2, 40));
   while ((await archiveSome(store, { keepMs: 0n, least, most: random.between(8, 40) })) > 0);
   if (!retains) return;
-  await pruneSome(store, { chainId: at.chain.chainId, keepMs: 0n, least });
-  await dropSome(store, random.pick([{ events: 0 }, { events: 0 }, { bills: 0 }]));
+  await pruneBelow(store, at.chain.chainId, at.parent.height - least + 1n);
+  if (random.pick([false, false, true])) await dropBills(store);
 }
 
 /** Totals and proofs from the first kept block on are the same before and after an expiry. */
@@ -336,7 +335,8 @@ async function expire(site: Site, random: Random): Promise<void> {
 }
 
 async function play(seed: number, kv: Kv): Promise<void> {
-  const history = drawHistory(seed);
+  // The fixed seeds reach all cases only with the histories that they drew under these rules.
+  const history = drawHistory(seed, seed === SECOND_SEED ? {} : { highestVersion: 9 });
   const [genesis, random] = [readOnce(history.genesis), createRandom(seed)];
   const site = new Site(kv, genesis, random);
   const blocks = history.blocks.slice(0, MAX_BLOCKS);

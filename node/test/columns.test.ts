@@ -9,7 +9,7 @@ import { present } from '../../core/src/assert.js';
 import { decodeBlock, decodeReceipts, txRootOf } from '../../core/src/block.js';
 import { toHex, u64be } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
-import { isLineOf, receiptRootOf } from '../../core/src/receipt.js';
+import { receiptRootOf } from '../../core/src/receipt.js';
 import { served } from '../../rpc/src/methods/serve.js';
 import type { NodeView } from '../../rpc/src/methods/view.js';
 import { Budget, Share } from '../../rpc/src/server/budget.js';
@@ -18,16 +18,18 @@ import { type Bid, revealOf, sealOf } from '../../state/test/trade.js';
 import { syncRequest } from '../src/net/wire.js';
 import { TotalLines } from '../src/query/totalLines.js';
 import { linksOf } from '../src/start.js';
+import { repack } from '../src/store/archive.js';
 import { archiveSome } from '../src/store/archiving.js';
 import { checkStore } from '../src/store/check.js';
+import { unseal } from '../src/store/envelope.js';
 import { openBundle } from '../src/store/formats.js';
 import { heightKey, keyIn, SPACE } from '../src/store/keys.js';
-import { DAY_MS, dropSome, pruneSome } from '../src/store/prune.js';
-import type { RetentionDays } from '../src/store/retention.js';
+import { DAY_MS, pruneBelow } from '../src/store/prune.js';
 import { BlockStore } from '../src/store/store.js';
 import { Sync, type SyncNeeds } from '../src/sync/sync.js';
 import { Both, GENESIS } from './kept.js';
 import type { MemoryKv } from './memoryStore.js';
+import { dropBills, dropEvents, hasBills } from './pruned.js';
 
 const both = new Both();
 const { chain, whole } = both;
@@ -72,14 +74,8 @@ async function archive(store: BlockStore): Promise<BlockStore> {
   return store;
 }
 
-async function pruneTo(store: BlockStore, height: bigint): Promise<void> {
-  const options = { chainId: GENESIS.chainId, keepMs: 0n, least: TIP - height };
-  while ((await pruneSome(store, options)) > 0);
-}
-
-async function drop(store: BlockStore, days: RetentionDays): Promise<void> {
-  while ((await dropSome(store, days)) > 0);
-}
+const pruneTo = (store: BlockStore, height: bigint): Promise<void> =>
+  pruneBelow(store, GENESIS.chainId, height + 1n);
 
 const findTotal = (store: BlockStore) =>
   new TotalLines(store).newest({
@@ -184,17 +180,12 @@ test('consensus 8.2e: pruned before, after, and up to the middle of a bundle', a
   }
 });
 
-test('consensus 8.2e: retention drops events, then bills, of pruned and old bundles', async () => {
+test('consensus 8.2e: without old events, a store proves bills until they expire', async () => {
   const kv = whole.kv.copy();
-  const store = await archive(open(kv));
-  assert.equal(await dropSome(store, { events: 1, bills: 1 }), 0, 'nothing is pruned');
-  await pruneTo(store, END);
-  assert.equal(await dropSome(store, { events: 3, bills: 3 }), 0, 'nothing is that old');
-  const before = readAll(store);
-  const hasBill = (height: bigint): boolean =>
-    decodeReceipts(whole.store.receipts(height) ?? Uint8Array.of(0x90))?.some(({ lines }) =>
-      lines.some((line) => isLineOf(line, 'total', new Uint8Array(0))),
-    ) === true;
+  await pruneTo(await archive(open(kv)), END);
+  const before = readAll(open(kv));
+  await dropEvents(kv, END);
+  const store = open(kv);
   const expectReceipts = async (isKept: (height: bigint) => boolean): Promise<void> => {
     const receipts = HEIGHTS.map((h, i) =>
       h >= END || isKept(h) ? before.receipts[i] : undefined,
@@ -202,10 +193,9 @@ test('consensus 8.2e: retention drops events, then bills, of pruned and old bund
     for (const one of [store, open(kv)]) assert.deepEqual(readAll(one), { ...before, receipts });
     await checkAll(open(kv));
   };
-  await drop(store, { events: 2, bills: 3 });
-  await expectReceipts(hasBill);
+  await expectReceipts((height) => hasBills(whole.store.receipts(height)));
   assert.deepEqual(await findTotal(store), present(await findTotal(whole.store), 'a total line'));
-  await drop(store, { events: 2, bills: 2 });
+  await dropBills(store);
   await expectReceipts(() => false);
   await assert.rejects(findTotal(store), { code: 'HISTORY_PRUNED' });
 });
@@ -214,7 +204,7 @@ test('cut off after any write, the store is whole and reaches the same end', asy
   const age = async (kv: MemoryKv) => {
     const store = await archive(open(kv));
     await pruneTo(store, END);
-    await drop(store, { events: 1 });
+    await dropBills(store);
     return readAll(open(kv));
   };
   const kv = whole.kv.copy();
@@ -228,15 +218,19 @@ test('cut off after any write, the store is whole and reaches the same end', asy
   }
 });
 
-// The first program that wrote columns made the file. Never make it again: archives hold the like.
-test('a stored bundle still gives the transactions and receipts that its headers name', () => {
-  const file = new URL('../../../test/vectors/archive/columns.bundle', import.meta.url);
-  const bundle = openBundle(readFileSync(file));
-  assert.equal(bundle.length, 30);
-  for (let place = 0; place < bundle.length; place++) {
-    const block = present(decodeBlock(present(bundle.part(place, 'block'), 'bytes')), 'a block');
-    const receipts = decodeReceipts(present(bundle.part(place, 'receipts'), 'bytes'));
-    assert.equal(toHex(txRootOf(block)), toHex(block.head.txRoot));
-    assert.equal(toHex(receiptRootOf(receipts ?? [])), toHex(block.head.receiptRoot));
-  }
-});
+// Releases made these files. Never make them again: archives hold the like.
+for (const [format, length] of Object.entries({ columns: 30, whole: 8 }))
+  test(`a stored bundle in the format ${format} gives what its headers name`, async () => {
+    const file = new URL(`../../../test/vectors/archive/${format}.bundle`, import.meta.url);
+    const bundle = openBundle(readFileSync(file));
+    assert.equal(bundle.length, length);
+    for (let place = 0; place < bundle.length; place++) {
+      const block = present(decodeBlock(present(bundle.part(place, 'block'), 'bytes')), 'a block');
+      const receipts = decodeReceipts(present(bundle.part(place, 'receipts'), 'bytes'));
+      assert.equal(toHex(txRootOf(block)), toHex(block.head.txRoot));
+      assert.equal(toHex(receiptRootOf(receipts ?? [])), toHex(block.head.receiptRoot));
+    }
+    const { key, value } = await repack({ first: 1n, bundle }, () => undefined);
+    const expired = openBundle(unseal(key, present(value, 'a record')).payload);
+    assert.deepEqual(expired.part(length - 1, 'header'), bundle.part(length - 1, 'header'));
+  });

@@ -85,7 +85,6 @@ test('metrics: every row is exposed, with help and unit in its name', async () =
   const text = await metrics.expose();
   assert.match(text, /busbar_tx_refused_total\{.*code="EXPIRED".*\} 2/);
   assert.match(text, /busbar_height\{node="ann"\} 9/);
-  assert.match(text, /busbar_finality_ms_bucket\{.*le="50".*\} 1/);
   assert.match(text, /busbar_finality_seconds_bucket\{.*le="0.05".*\} 1/);
   assert.match(text, /busbar_finality_seconds_bucket\{.*le="0.02".*\} 0/);
   for (const [name, row] of Object.entries(METRICS)) {
@@ -116,13 +115,8 @@ test('chain clock: rate and start, waits rounded up, never negative', () => {
   assert.equal(chainNowMs(), 0n);
 });
 
-test('a retention period needs pruning that begins no later', () => {
-  const retentionDays = { events: 90, bills: 3650 };
-  const options = checkOptions({ ...base, retentionDays, pruneAfterDays: 90 });
-  assert.deepEqual(options.retentionDays, retentionDays);
-  for (const pruneAfterDays of [undefined, 91])
-    assert.throws(
-      () => checkOptions({ ...base, retentionDays, pruneAfterDays }),
-      refusesOption('retentionDays.events'),
-    );
+test('options of earlier releases have no effect, and no port opens by itself', () => {
+  const retired = { pruneAfterDays: 90, retentionDays: { events: 90 } };
+  assert.deepEqual(checkOptions({ ...base, ...retired }), checkOptions(base));
+  assert.equal(checkOptions({ name: 'node', dataDir: 'data' }).listen, 'none');
 });

@@ -78,7 +78,7 @@ async function confirm(what: string, { yes }: RecoverOptions): Promise<void> {
 
 /** Returns whether the old centre is connected. Throws NOT_READY if no vote can take place. */
 async function checkVotePossible({ client, dir }: Recovery): Promise<boolean> {
-  const { validators, centres = [] } = await client.call('chain_validators', {});
+  const { validators, centres } = await client.call('chain_validators', {});
   const { peers } = await client.call('node_peers', {});
   if (peers.some(({ publicKey }) => publicKey === centres[0]?.publicKey)) return true;
   const others = validators.filter(({ id }) => id !== centres[0]?.account).length;

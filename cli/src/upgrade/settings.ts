@@ -7,7 +7,7 @@ import {
   explainSetting,
   type MissingSetting,
 } from '../../../operator/src/governance/missingSettings.js';
-import { listProposals, planSettings } from '../../../operator/src/governance/proposeSettings.js';
+import { holdRules, listProposals, planSettings } from '../../../operator/src/governance/proposeSettings.js';
 import { type SubmitOptions, submitTx } from '../../../operator/src/signing/submit.js';
 import { printJson, printLine } from '../../../platform/src/print.js';
 import { confirmProposal, describeNextStep, openNode } from '../governance/proposal.js';
@@ -25,7 +25,7 @@ const formatTitle = (setting: MissingSetting): string =>
 
 export async function proposeSettings(options: SettingsOptions): Promise<void> {
   const actor = await openNode(options);
-  const planned = await planSettings(actor.client);
+  const planned = await holdRules(actor.client, await planSettings(actor.client));
   const proposals = listProposals(planned);
   const ready = proposals.flatMap(({ settings }) => settings);
   const closedDays = await prepareClosedDays(options, actor.client);

@@ -26,7 +26,7 @@ export async function findRequests(
   const homes = new Map(accounts.map((home) => [home.account, home]));
   const found: PayoutRequest[] = [];
   // Homes pay to the centre of their genesis file, also after a handover (consensus 8.5o).
-  const { formerCentres = [] } = await client.call('chain_validators', {});
+  const { formerCentres } = await client.call('chain_validators', {});
   const centres = [...accounts.filter(({ role }) => role === 'centre'), ...formerCentres];
   for (const { account: centre } of centres) {
     const pages = await pagesOf((more) =>

@@ -9,7 +9,7 @@ import {
   SETTING_WAYS,
   type SettingName,
 } from '../../../operator/src/governance/missingSettings.js';
-import { listProposals, planSettings } from '../../../operator/src/governance/proposeSettings.js';
+import { holdRules, listProposals, planSettings } from '../../../operator/src/governance/proposeSettings.js';
 import { submitTx } from '../../../operator/src/signing/submit.js';
 import { type FolderTask, listFolderTasks } from '../office/tasks.js';
 import { readCommunity } from '../register/community.js';
@@ -20,6 +20,9 @@ import { correctClosedDays } from '../sharing/closedDays.js';
 
 /** The settings that the operator has confirmed, and that are not proposed yet. */
 const CONFIRMED_META = defineMeta('confirmedSettings', z.array(z.string()));
+
+/** The machines and homes of which the operator has accepted that they stop under newer rules. */
+const STOPPING_META = defineMeta('acceptedStops', z.array(z.string()));
 
 const identify = ({ name, market }: MissingSetting): string => `${name} ${market}`;
 const readConfirmed = (register: Register): string[] => register.readMeta(CONFIRMED_META) ?? [];
@@ -61,7 +64,9 @@ export async function listTasks(office: Office): Promise<Tasks> {
     if (state === 'underWay' || state === 'byHand') return task;
     if (name === 'retention') return state === 'ready' ? { ...task, action: 'retention' } : task;
     if (!confirmed.includes(identify(setting))) return { ...task, action: 'confirm' };
-    return { ...task, status: explain('errors.settingSteps.confirmed') };
+    const confirmation = explain('errors.settingSteps.confirmed', { isRules: name === 'rules' });
+    // The operator may still accept that some programs stop.
+    return { ...task, status: confirmation, ...(name === 'rules' && { action: 'confirm' }) };
   });
   const ofFolder = listFolderTasks(office).map(
     (task): Task => ({ ...task, action: task.name === 'closedDays' ? 'confirm' : task.name }),
@@ -84,7 +89,8 @@ export async function continueTasks(office: Office): Promise<number> {
       readConfirmed(register).includes(identify(setting)),
   );
   let left = planned.map(identify);
-  for (const { settings, create } of listProposals(planned)) {
+  const held = await holdRules(client, planned, register.readMeta(STOPPING_META));
+  for (const { settings, create } of listProposals(held)) {
     const actor = await office.openCentre();
     await submitTx(actor, await create(actor), { wait: true });
     left = left.filter((id) => !settings.map(identify).includes(id));
@@ -95,14 +101,17 @@ export async function continueTasks(office: Office): Promise<number> {
 }
 
 /** Does every task that deletes nothing, or notes it for `continueTasks`. */
-export async function confirmTasks(office: Office): Promise<void> {
+export async function confirmTasks(office: Office, mayStop: string[]): Promise<void> {
   const { register, client } = office;
   if (findSettings(register)?.closedDays === 'keep') correctClosedDays(register);
   const planned = await planSettings(client);
   const open = planned.filter(
     ({ name, state }) =>
-      SETTING_WAYS[name] === 'vote' && (state === 'ready' || state === 'needsRules'),
+      SETTING_WAYS[name] === 'vote' && (state === 'ready' || state === 'waiting'),
   );
-  writeConfirmed(register, open.map(identify));
+  register.transact(() => {
+    register.writeMeta(STOPPING_META, mayStop);
+    writeConfirmed(register, open.map(identify));
+  });
   await continueTasks(office);
 }

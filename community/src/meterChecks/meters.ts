@@ -30,18 +30,13 @@ export async function metersOf(node: Caller, book?: MeterBook): Promise<readonly
     .sort((a, b) => compareMeterNumbers(a.number ?? '', b.number ?? ''));
 }
 
-/** The stalls of a home's meter in a span of chain ms. An earlier release's node reports none. */
+/** The stalls of a home's meter in a span of chain ms. */
 export async function fetchStalls(
   client: Caller,
   account: string,
   span: { readonly from: string; readonly to?: string },
 ): Promise<readonly Stall[]> {
-  try {
-    return (await gapsOf({ client, page: { account } }, span)).stalls;
-  } catch (error) {
-    if (error instanceof ProtocolError && error.data?.isUnknownMethod === true) return [];
-    throw error;
-  }
+  return (await gapsOf({ client, page: { account } }, span)).stalls;
 }
 
 export function timesOf({ markets }: Pick<Parameters, 'markets'>, id: string) {

@@ -18,7 +18,7 @@ export async function findSuccessor(
   client: RpcClient,
   key: PublicKey,
 ): Promise<string | undefined> {
-  const { centres = [], formerCentres = [] } = await client.call('chain_validators', {});
+  const { centres, formerCentres } = await client.call('chain_validators', {});
   const former = formerCentres.find(({ publicKey }) => publicKey === toHex(key));
   if (former === undefined) return undefined;
   return (centres.find(({ account }) => account === former.successor) ?? centres[0])?.name;

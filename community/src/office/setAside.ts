@@ -1,15 +1,17 @@
-// Earlier folders of this community that a first start or a restore has set aside. They keep a whole
-// register, which no erasure reaches.
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+// Earlier folders of this community, and damaged stores, that were set aside. They keep a whole
+// register or old blocks, which no erasure reaches.
+import { existsSync, globSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { locateRegister, type Register } from '../register/database.js';
 
 export function listSetAside({ dir }: Register): string[] {
   const [parent, name] = [dirname(resolve(dir)), basename(resolve(dir))];
-  return readdirSync(parent)
+  const communities = readdirSync(parent)
     .filter((one) => /^(.*)\.(set-aside|unused)-\d+$/.exec(one)?.[1] === name)
     .map((one) => join(parent, one))
     .filter((folder) => existsSync(locateRegister(folder).folder));
+  const stores = globSync('data/store.set-aside*', { cwd: dir }).map((one) => resolve(dir, one));
+  return [...communities, ...stores];
 }
 
 export function deleteSetAside(register: Register): void {

@@ -66,7 +66,7 @@ export const NODE_CODES = {
   ),
   STORE_LOCKED: code('Another process is using the data directory.', 'operator'),
   STORE_DAMAGED: code(
-    'Stored data is missing or damaged; the message says what to delete and what to keep.',
+    'Stored data is missing or damaged; delete nothing, and do what the message says.',
     'operator',
   ),
   STORE_WRITE: code(
@@ -160,6 +160,10 @@ export const NODE_CODES = {
   RPC_FAULT: code(
     'The request or the response was not understood; the message says why.',
     'sender',
+  ),
+  NODE_OUTDATED: code(
+    'The node runs an older release, which lacks what this program needs: update the node.',
+    'operator',
   ),
   RPC_UNREACHABLE: code('No node responds at this address.', 'operator'),
   TIMEOUT: code('A program stopped waiting; what it had asked for may still happen.', 'sender'),

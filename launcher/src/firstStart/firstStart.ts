@@ -7,7 +7,6 @@ import { createRecoveryFile } from '../../../home/src/recovery/save.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
-import { check64Bits } from '../../../community/src/register/machine.js';
 import { putBackNewest, renameUnused } from '../server/setAside.js';
 import type { FirstStart, Launcher, Step, StepContext } from '../server/steps.js';
 import { type Draft, findDraft, removeDraft, writeDraft } from './draft.js';
@@ -204,7 +203,6 @@ const steps = {
     run: async (context) => (await loadFounding()).listFoundingDefaults(context),
   }),
   found: defineChoice(foundingAnswers, async (context, answers) => {
-    check64Bits();
     const { createFolder } = await loadFounding();
     checkEmpty(context);
     writeDraft(context.folders, { task: 'found' });
@@ -253,7 +251,6 @@ const steps = {
     isUpload: true,
   },
   restoreCommunity: defineChoice(restoreAnswers, async (context, answers) => {
-    check64Bits();
     const { draftRestore } = await loadRestoring();
     checkEmpty(context);
     const { recoveryCode } = answers;

@@ -34,7 +34,7 @@ const findGridFile = (config: string): string => join(dirname(config), 'keys', '
 async function inspectGrid({ client, chainId }: Actor, config: string) {
   const { grid, centres, validators } = readOwnGenesis(loadOptions(config));
   const key = (await accountAt(client, accountIdOf(chainId, grid)))?.publicKey;
-  const { formerCentres = [] } = await client.call('chain_validators', {});
+  const { formerCentres } = await client.call('chain_validators', {});
   const keys = new Set([...centres, ...validators].map(({ publicKey }) => toHex(publicKey)));
   const isFromSetup = keys.size === 1 && key === toHex(grid);
   return { key, isCentres: isFromSetup || formerCentres.some(({ gridKey }) => gridKey === key) };
@@ -82,7 +82,7 @@ export async function findTakeover({ client, signer }: Actor): Promise<Takeover 
   const key = toHex(signer.publicKey);
   // In this order, an approval between the two requests cannot hide both.
   const changes = await changesOf(client, { open: true });
-  const { centres = [] } = await client.call('chain_validators', {});
+  const { centres } = await client.call('chain_validators', {});
   if (centres.some(({ publicKey }) => publicKey === key)) return { status: 'centre' };
   const open = changes.find(({ kind, body }) => kind === 'handOver' && body.publicKey === key);
   return open && { status: 'open', id: open.id, missing: Number(open.missing) };

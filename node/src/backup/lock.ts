@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type RecoveryKeys, seal, unseal } from '../registerCopy/sealing.js';
+import { makeDirectory } from '../../../platform/src/directory.js';
 import type { BackupKey } from './encryption.js';
 import { findState, locateState, type Lock, lockForm, writeState } from './state.js';
 
@@ -36,6 +37,7 @@ export const opensWith = (lock: Lock | undefined, publicKey: Uint8Array): boolea
 
 function changeLock(dataDir: string, key: Uint8Array, lock: Pick<Lock, 'sealed' | 'open'>): void {
   const changedMs = Math.max(Date.now(), (findState(dataDir, 'key')?.lock.changedMs ?? 0) + 1);
+  makeDirectory(dataDir);
   writeState(dataDir, 'key', { key: toHex(key), lock: { ...lock, id: computeId(key), changedMs } });
 }
 

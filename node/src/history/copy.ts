@@ -16,7 +16,7 @@ import {
 import { hash as hashField } from '../../../core/src/fields.js';
 import { isSetOf } from '../../../state/src/draw.js';
 import { fitsHeader, decodeBlock, decodeReceipts } from '../../../core/src/block.js';
-import { headerOf, listTxIds } from '../store/parts.js';
+import { listTxIds } from '../store/parts.js';
 import type { EarlierBlock, EarlierHeader } from '../store/earlier.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { type FirstTotal, TotalLines, forEachTotal } from '../query/totalLines.js';
@@ -36,7 +36,7 @@ import { createSetEntry, decodeSet } from '../engine/pastSets.js';
 import { decodeCertificate } from '../../../core/src/vote.js';
 import { equalBytes, keyText, toHex } from '../../../core/src/bytes.js';
 import { findAnnulment } from '../../../core/src/annulment.js';
-import { findBundleLimits } from '../store/archiving.js';
+import { BUNDLE_LIMITS } from '../store/archiving.js';
 import { findOwnExpiry } from '../ownRetention.js';
 import { isCompact } from '../store/formats.js';
 import { listFirstValidators } from '../snapshot/setChanges.js';
@@ -143,9 +143,11 @@ export class HistoryCopy {
       validators: sent.validators ?? validators,
       peaks: parent ? appendPeak(peaks, head.parentHash) : peaks,
     };
-    const limits = findBundleLimits(headerOf(this.#blocks[0]?.blockBytes) ?? sent.header);
     const count = this.#headers.length + this.#blocks.length;
-    if (count >= (historyLimits?.bundleBlocks ?? limits.blocks) || this.#bundleBytes > limits.bytes)
+    if (
+      count >= (historyLimits?.bundleBlocks ?? BUNDLE_LIMITS.blocks) ||
+      this.#bundleBytes > BUNDLE_LIMITS.bytes
+    )
       await this.#storeBundle();
     return undefined;
   }
@@ -216,7 +218,7 @@ export class HistoryCopy {
   async #storeBundle(): Promise<void> {
     const { store, dataDir } = this.#needs;
     this.#bundleBytes = 0;
-    if (this.#blocks.length > 0) await store.earlier.add(this.#blocks.splice(0), false);
+    if (this.#blocks.length > 0) await store.earlier.add(this.#blocks.splice(0));
     if (this.#headers.length === 0) return;
     await store.earlier.addHeaders(this.#headers.splice(0));
     makeDirectory(locateScratch(dataDir));

@@ -8,14 +8,13 @@ import { type Block, decodeBlock, fitsHeader } from '../../../core/src/block.js'
 import { equalBytes } from '../../../core/src/bytes.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import { decodeHeader, headerHash, type Header } from '../../../core/src/header.js';
-import { PRUNE_LEAST_BLOCKS } from '../../../core/src/limits.js';
 import { decodeCertificate } from '../../../core/src/vote.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { CryptoBackend } from '../../../platform/src/crypto/backend.js';
 import type { Executor } from '../engine/executor.js';
 import { type OfflineEngine, openOfflineEngine } from '../engine/offline.js';
 import { correctNotes } from '../query/forgotten.js';
-import { findBundleLimits } from '../store/archiving.js';
+import { BUNDLE_LIMITS } from '../store/archiving.js';
 import type { EarlierBlock } from '../store/earlier.js';
 import { openLevel } from '../store/level.js';
 import { headerOf } from '../store/parts.js';
@@ -54,7 +53,6 @@ export interface ReplayNeeds {
   readonly genesis: Genesis;
   readonly dataDir: string;
   readonly backend: Pick<CryptoBackend, 'verify'>;
-  readonly pruneAfterDays?: number | undefined;
   readonly historyLimits?: Partial<ReplayLimits> | undefined;
 }
 
@@ -153,15 +151,14 @@ export class Replay {
 
   async #collect(block: EarlierBlock): Promise<void> {
     const { bundleBlocks, checkpointBytes, unsavedBytes } = this.#limits;
-    const limits = findBundleLimits(headerOf((this.#bundle[0] ?? block).blockBytes));
     const bytes = measureBlock(block);
     this.#bundle.push(block);
     this.#bundleBytes += bytes;
     this.#bytesSinceCheckpoint += bytes;
     // A checkpoint needs a bundle that ends with the newest block, so the next size is a guess.
     const isFull =
-      this.#bundle.length >= Math.min(limits.blocks, bundleBlocks) ||
-      this.#bundleBytes + bytes > limits.bytes;
+      this.#bundle.length >= Math.min(BUNDLE_LIMITS.blocks, bundleBlocks) ||
+      this.#bundleBytes + bytes > BUNDLE_LIMITS.bytes;
     if (!isFull) return;
     const isDue =
       this.#bytesSinceCheckpoint >= checkpointBytes || this.#scratch.unsavedBytes >= unsavedBytes;
@@ -170,18 +167,8 @@ export class Replay {
 
   async #storeBundle(): Promise<void> {
     const blocks = this.#bundle;
-    const last = blocks.at(-1);
     [this.#bundle, this.#bundleBytes] = [[], 0];
-    if (last !== undefined)
-      await this.#needs.store.earlier.add(blocks, this.#isDueForPruning(last));
-  }
-
-  #isDueForPruning({ height, blockBytes }: EarlierBlock): boolean {
-    const { pruneAfterDays: days, executor } = this.#needs;
-    const { parent } = executor.at;
-    if (days === undefined || height > parent.height - PRUNE_LEAST_BLOCKS) return false;
-    const { time } = present(decodeHeader(headerOf(blockBytes) as Uint8Array), 'it was executed');
-    return time + BigInt(days) * DAY_MS < parent.timeMs;
+    if (blocks.length > 0) await this.#needs.store.earlier.add(blocks);
   }
 
   /** Stores all blocks so far, and then a checkpoint. Throws STORE_WRITE. */

@@ -232,8 +232,6 @@ async function start(
     verifyWorkers: options.verifyWorkers,
     review: options.review,
     approve: options.approve,
-    pruneAfterDays: options.pruneAfterDays,
-    retentionDays: options.retentionDays,
     snapshotSync: options.snapshotSync,
     clock: createNodeClock(genesis, steppedClock),
     maxClockJumpDays: findMaxJumpDays(options, genesis),

@@ -71,7 +71,7 @@ export async function startService(options: ServiceOptions): Promise<Service> {
       mates: options.mates?.keys,
       guests,
       askStranger: isCollectingEvidence(options.dataDir) ? askStranger : undefined,
-      isRelay: (peer) => mesh.directory.find(peer)?.isRelay === true,
+      isRelay: (peer) => mesh.directory.find(peer) !== undefined,
       services: [copies],
       handlers: {
         ...handlers,
@@ -98,8 +98,6 @@ export async function startService(options: ServiceOptions): Promise<Service> {
     maxClockJumpDays: options.maxClockJumpDays,
     review: options.review,
     approve: options.approve ?? [],
-    pruneAfterDays: options.pruneAfterDays,
-    retentionDays: options.retentionDays,
     snapshotSync: options.snapshotSync,
     timers: systemClock,
     log,

@@ -32,7 +32,7 @@ export async function createHandover(
   { publicKey, gridKey }: NewCentre,
 ): Promise<NewTx<'handOver'>> {
   requireKind(actor, 'handOver');
-  const { validators, centres = [] } = await actor.client.call('chain_validators', {});
+  const { validators, centres } = await actor.client.call('chain_validators', {});
   const account = printAccount(accountIdOf(actor.chainId, publicKey));
   const [old] = centres;
   if (old === undefined || centres.some((centre) => centre.account === account))

@@ -14,6 +14,7 @@ import {
   SETTING_WAYS,
   type SettingName,
 } from './missingSettings.js';
+import { listUnreadyPrograms } from './readiness.js';
 import { createTerms } from './terms.js';
 import { planHeight } from './upgradeHeight.js';
 
@@ -33,10 +34,10 @@ const KINDS: Partial<Record<SettingName, string>> = {
 };
 
 /**
- * `ready`: it can be proposed now. `needsRules`: once the chain has newer rules. `underWay`: a
+ * `ready`: it can be proposed now. `waiting`: once the rules or the programs are newer. `underWay`: a
  * proposal is open, or approved for later. `byHand`: no proposal can be prepared.
  */
-export type SettingState = 'ready' | 'needsRules' | 'underWay' | 'byHand';
+export type SettingState = 'ready' | 'waiting' | 'underWay' | 'byHand';
 
 export interface PlannedSetting extends MissingSetting {
   readonly state: SettingState;
@@ -61,7 +62,7 @@ export async function planSettings(client: Pick<RpcClient, 'call'>): Promise<Pla
     if (way === 'choice' || way === 'never' || !supports(chain.version, 'upgrade'))
       return { state: 'byHand', status: explainRemedy(setting, chain.version) };
     if (version > chain.version)
-      return { state: 'needsRules', status: explain('errors.settingSteps.upgrade', { version }) };
+      return { state: 'waiting', status: explain('errors.settingSteps.upgrade', { version }) };
     // Proposals for one subject compete: the first that is approved ends the others.
     const kind = KINDS[name] ?? 'terms';
     return open.some((change) => change.kind === kind && (change.body.market ?? '') === market)
@@ -69,6 +70,19 @@ export async function planSettings(client: Pick<RpcClient, 'call'>): Promise<Pla
       : { state: 'ready' };
   };
   return missing.map((setting) => ({ ...setting, ...plan(setting) }));
+}
+
+/** The rules wait while a machine or home would stop, unless the operator has accepted that. */
+export async function holdRules(
+  client: Pick<RpcClient, 'call'>,
+  planned: readonly PlannedSetting[],
+  accepted: readonly string[] = [],
+): Promise<readonly PlannedSetting[]> {
+  const rules = planned.find(({ name, state }) => name === 'rules' && state === 'ready');
+  const unready = rules === undefined ? [] : await listUnreadyPrograms(client, NEWEST_VERSION);
+  const count = unready.filter(({ name }) => !accepted.includes(name)).length;
+  const status = explain('errors.settingSteps.unready', { count });
+  return planned.map((one) => (one === rules && count > 0 ? { ...one, state: 'waiting', status } : one));
 }
 
 export interface SettingsProposal {

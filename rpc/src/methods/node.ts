@@ -8,6 +8,7 @@ import { bytes, count, flag, hash, integer, list, signed, stated, text } from '.
 import { method } from './method.js';
 import { networkResult, snapshotSync } from './networkForm.js';
 import { atTip, keptFor } from './read.js';
+import { rulesResult } from './rulesForm.js';
 import type { NodeView } from './view.js';
 
 const none = z.strictObject({});
@@ -62,7 +63,7 @@ export const nodeMethods = {
             .describe('the approved upgrade; null: there is none'),
         })
         .describe("the chain's rules version"),
-      layout: z.enum(LAYOUTS).describe('how the state is held; absent: tree').optional(),
+      layout: z.enum(LAYOUTS).describe('how the state is held'),
       roles: list(text('names')).describe("roles of the node's key on the chain"),
       height: z.object({
         final: integer('height of the newest final block'),
@@ -159,6 +160,16 @@ export const nodeMethods = {
     run: async (view) => (await view.network?.()) ?? { machines: [] },
     forHomes: 'same',
   }),
+  node_rules: method({
+    scope: 'operate',
+    summary:
+      'Lists the newest rules version that each machine and home has reported to any node. The ' +
+      'reports are not verified. It takes up to ten seconds.',
+    params: none,
+    result: rulesResult,
+    run: async (view) => (await view.listRules?.()) ?? { machines: [], homes: [] },
+    forHomes: 'same',
+  }),
   node_snapshot: method({
     scope: 'operate',
     summary: 'Writes the newest state to a snapshot file, from which another node can start.',
@@ -181,7 +192,7 @@ export const nodeMethods = {
     params: none,
     result: stated({
       blocked: flag('whether block production has stopped'),
-      diagnosis: diagnosis.optional(),
+      diagnosis,
       causes: list(cause).describe('everything found, of which one outage can give several'),
       notes: list(
         z.object({ code: text('subject of the note'), detail: text('human-readable explanation') }),

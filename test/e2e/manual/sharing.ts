@@ -102,13 +102,13 @@ export async function fillDisk(centre: Computer): Promise<void> {
 export async function restoreDamagedStore(centre: Computer): Promise<void> {
   await centre.stop();
   damageStore(centre);
-  await centre.type('backup: mv community', /^$/, { cwd: 'busbar' });
+  await centre.type('backup: community.set-aside', /^$/, { cwd: 'busbar' });
   await centre.start('waiting');
   const { setAside } = await centre.press('state');
   // The page's own way must lead to the same place.
   await centre.press('putBack', { isSure: true });
   await centre.launcher.waitForStatus('failed');
-  assert.match((await centre.press('state')).problem.message, /delete nothing: restore its backup/);
+  assert.match((await centre.press('state')).problem.message, /Delete nothing.*restore its backup/);
   await centre.press('setAside', { isSure: true });
   assert.deepEqual((await centre.press('state')).setAside, setAside);
   await centre.press('restoreCommunity', { path: setAside.backups, isOldMachineOff: true });
@@ -152,7 +152,7 @@ export async function repairClock(centre: Computer, code: string): Promise<Compu
   });
   setClock(0);
   await waitForCode(centre.dir, 'CHAIN_AHEAD');
-  await centre.type('troubleshooting: why', /CHAIN_AHEAD.*clock repair/s);
+  await centre.type('troubleshooting: why', /CHAIN_AHEAD.*clock repair/s, { status: 1 });
   await centre.openConsole();
   await centre.site.call('backups_setEncryption', { code });
   const laptop = await moveByDownload(centre, 'laptop', code);

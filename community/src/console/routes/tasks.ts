@@ -1,5 +1,9 @@
 // The tasks that give an older community the settings of a new one.
 import { z } from 'zod';
+import { NEWEST_VERSION } from '../../../../core/src/rules.js';
+import { listUnreadyPrograms } from '../../../../operator/src/governance/readiness.js';
+import { MAX_MEMBER_ROWS } from '../../register/limits.js';
+import { listMembers } from '../../register/members.js';
 import { findSettings } from '../../register/settings.js';
 import { openBooks } from '../../sharing/books.js';
 import { previewClosedDays } from '../../sharing/closedDays.js';
@@ -14,23 +18,34 @@ export const taskRoutes = {
     run: listTasks,
   }),
   settings_previewTasks: defineQuery({
-    summary: 'Lists the corrections that the next run would issue once the tasks are confirmed.',
+    summary: 'Lists what would stop under the newest rules, and what the next run would correct.',
     scope: 'billing',
     params: z.strictObject({}),
     isLong: true,
     async run({ register, client, onProgress }) {
-      if (findSettings(register)?.closedDays !== 'keep') return { corrections: undefined };
-      const books = await openBooks(register, client);
-      return { corrections: await previewClosedDays(books, onProgress) };
+      const { version } = await client.call('chain_parameters', {});
+      const programs =
+        Number(version) < NEWEST_VERSION ? await listUnreadyPrograms(client, NEWEST_VERSION) : [];
+      const members = new Map(listMembers(register).map(({ account, name }) => [account, name]));
+      const unready = programs.map(({ name }) => ({ id: name, name: members.get(name) ?? name }));
+      const keepsDays = findSettings(register)?.closedDays === 'keep';
+      const books = keepsDays ? await openBooks(register, client) : undefined;
+      return { unready, corrections: books && (await previewClosedDays(books, onProgress)) };
     },
   }),
   settings_confirmTasks: defineAction({
     summary: 'Does or proposes every task that deletes nothing.',
     scope: 'settings',
-    params: z.strictObject({}),
+    params: z.strictObject({
+      mayStop: z
+        .array(z.string().max(100))
+        .max(MAX_MEMBER_ROWS)
+        .default([])
+        .describe('The `id` of each `unready` program for which the newest rules do not wait.'),
+    }),
     isLong: true,
     needsPassword: true,
     describe: () => '',
-    run: confirmTasks,
+    run: (office, { mayStop }) => confirmTasks(office, mayStop),
   }),
 };

@@ -58,19 +58,30 @@ interface ConfirmProps {
 
 function ConfirmSheet({ tasks, onClose }: ConfirmProps): JSX.Element {
   const preview = useQuery('settings_previewTasks', {});
-  const corrections = preview.data?.corrections;
+  const { corrections, unready = [] } = preview.data ?? {};
   const text = words().tasks;
   return (
     <FormSheet
       title={text.title}
       verb={text.confirm}
       isDisabled={preview.data === undefined}
-      onSubmit={(_, onProgress) => call('settings_confirmTasks', {}, onProgress)}
+      onSubmit={({ mayStop }, onProgress) =>
+        call('settings_confirmTasks', { mayStop: mayStop ? unready.map(({ id }) => id) : [] }, onProgress)
+      }
       onClose={onClose}
     >
       <p>{text.note}</p>
       <TaskList tasks={tasks} />
       <Notice of={preview} />
+      {unready.length > 0 && (
+        <>
+          <p class="note">{text.unready({ names: unready.map(({ name }) => name).join(', ') })}</p>
+          <label class="switch field">
+            <input type="checkbox" name="mayStop" />
+            {text.mayStop}
+          </label>
+        </>
+      )}
       {corrections && <p class="note">{text.corrections({ count: corrections.length })}</p>}
       {corrections?.map(({ member, name, cents }) => (
         <p key={member} class="small">
