@@ -12,7 +12,13 @@ import { importData } from '../../community/src/importing/importData.js';
 import { addMember, listMembers, type Member } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
 import { person } from '../../state/test/harness.js';
-import { createRegisterFolder, formatValues, readMetered, searchFiles , trustDate } from './registerFolder.js';
+import {
+  createRegisterFolder,
+  formatValues,
+  readMetered,
+  searchFiles,
+  trustDate,
+} from './registerFolder.js';
 import { createRecoveryCode } from '../../community/src/recovery/code.js';
 
 const LIST = `name,address,mail,iban,point,direction,from,to

@@ -7,7 +7,11 @@ import type { TestContext } from 'node:test';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
 import type { Register } from '../../community/src/register/database.js';
 import { openRegister } from '../../community/src/office/openRegister.js';
-import { RETENTION_DAY_META, type Settings, writeSettings } from '../../community/src/register/settings.js';
+import {
+  RETENTION_DAY_META,
+  type Settings,
+  writeSettings,
+} from '../../community/src/register/settings.js';
 import { readDayValues } from '../../community/src/register/values.js';
 import * as backup from '../src/commands/backup.js';
 import * as importing from '../src/commands/import.js';

@@ -187,7 +187,10 @@ test('market-sharing 3.10: no older register brings back invoices that a later r
     community.import(...[0, 1, 2].flatMap((day) => createRows(day, { 2: 1, 3: 2 })));
     const before = backUp(community);
     await assert.rejects(
-      closeRun(community.register, interruptAfter(actor, 1), { to: nameDay(0), allowNoAddress: true }),
+      closeRun(community.register, interruptAfter(actor, 1), {
+        to: nameDay(0),
+        allowNoAddress: true,
+      }),
     );
     const frozen = backUp(community);
     await community.close(nameDay(0));
@@ -283,7 +286,11 @@ test('a close defers corrections while a lost seal is unexplained, and loses non
     await community.close(nameDay(0));
     await sealDocuments(openOffice());
     const backup = backUp(community);
-    await reissueDocuments(openOffice(), { run: 1, reason: 'New address', includesUnchanged: true });
+    await reissueDocuments(openOffice(), {
+      run: 1,
+      reason: 'New address',
+      includesUnchanged: true,
+    });
     await sealDocuments(openOffice());
     restore(community, backup);
     community.import(...createRows(0, { 2: 5, 3: 2 }, 1));

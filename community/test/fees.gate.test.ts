@@ -271,7 +271,12 @@ test('year-closed-mistake: an unusual price is questioned, at the close once', a
   const listReached = async () =>
     (await call('tariffs_list', {})).sharing?.versions.flatMap(({ reached }) => reached);
   assert.deepEqual(await listReached(), [{ run: 2, from: '2025-04-30', to: '2025-04-30' }]);
-  await call('billing_reissue', { run: 2, reason: 'Typing error', allowGaps: true, includesUnchanged: true });
+  await call('billing_reissue', {
+    run: 2,
+    reason: 'Typing error',
+    allowGaps: true,
+    includesUnchanged: true,
+  });
   assert.deepEqual(await listReached(), []);
 });
 

@@ -300,7 +300,12 @@ function freeze<T>(value: T): Frozen<T> {
 }
 
 /** Options of earlier releases, which stored folders and backups still have. */
-const RETIRED_OPTIONS = ['keys.beaconFile', 'console.continuousBackups', 'pruneAfterDays', 'retentionDays'];
+const RETIRED_OPTIONS = [
+  'keys.beaconFile',
+  'console.continuousBackups',
+  'pruneAfterDays',
+  'retentionDays',
+];
 
 /** Deletes them from a parsed file, and returns the names of those that it had. */
 export const removeRetiredOptions = (file: unknown): string[] =>

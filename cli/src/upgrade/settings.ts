@@ -7,7 +7,11 @@ import {
   explainSetting,
   type MissingSetting,
 } from '../../../operator/src/governance/missingSettings.js';
-import { holdRules, listProposals, planSettings } from '../../../operator/src/governance/proposeSettings.js';
+import {
+  holdRules,
+  listProposals,
+  planSettings,
+} from '../../../operator/src/governance/proposeSettings.js';
 import { type SubmitOptions, submitTx } from '../../../operator/src/signing/submit.js';
 import { printJson, printLine } from '../../../platform/src/print.js';
 import { confirmProposal, describeNextStep, openNode } from '../governance/proposal.js';

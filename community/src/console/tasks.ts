@@ -9,7 +9,11 @@ import {
   SETTING_WAYS,
   type SettingName,
 } from '../../../operator/src/governance/missingSettings.js';
-import { holdRules, listProposals, planSettings } from '../../../operator/src/governance/proposeSettings.js';
+import {
+  holdRules,
+  listProposals,
+  planSettings,
+} from '../../../operator/src/governance/proposeSettings.js';
 import { submitTx } from '../../../operator/src/signing/submit.js';
 import { type FolderTask, listFolderTasks } from '../office/tasks.js';
 import { readCommunity } from '../register/community.js';

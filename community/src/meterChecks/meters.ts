@@ -3,7 +3,6 @@
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { Caller } from '../../../bills/src/statement/build.js';
 import { largest } from '../../../core/src/amount.js';
-import { ProtocolError } from '../../../core/src/errors.js';
 import { compareMeterNumbers } from '../../../core/src/meterNumber.js';
 import { accountsOf, nameOfHome, pagesOf } from '../../../operator/src/connection/allPages.js';
 import type { Parameters } from '../../../operator/src/connection/client.js';

@@ -82,7 +82,9 @@ export async function holdRules(
   const unready = rules === undefined ? [] : await listUnreadyPrograms(client, NEWEST_VERSION);
   const count = unready.filter(({ name }) => !accepted.includes(name)).length;
   const status = explain('errors.settingSteps.unready', { count });
-  return planned.map((one) => (one === rules && count > 0 ? { ...one, state: 'waiting', status } : one));
+  return planned.map((one) =>
+    one === rules && count > 0 ? { ...one, state: 'waiting', status } : one,
+  );
 }
 
 export interface SettingsProposal {

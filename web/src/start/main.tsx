@@ -4,7 +4,6 @@ import { effect, signal } from '@preact/signals';
 import { type JSX, render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { LauncherState } from '../../../launcher/src/server/api.js';
-import { explain } from '../../../messages/src/explanation.js';
 import { connection, Failure } from '../console/kit/api.js';
 import { toFailure, useAction } from '../console/kit/hooks.js';
 import { LanguageChoice } from '../kit/languageChoice.js';

@@ -66,7 +66,11 @@ function ConfirmSheet({ tasks, onClose }: ConfirmProps): JSX.Element {
       verb={text.confirm}
       isDisabled={preview.data === undefined}
       onSubmit={({ mayStop }, onProgress) =>
-        call('settings_confirmTasks', { mayStop: mayStop ? unready.map(({ id }) => id) : [] }, onProgress)
+        call(
+          'settings_confirmTasks',
+          { mayStop: mayStop ? unready.map(({ id }) => id) : [] },
+          onProgress,
+        )
       }
       onClose={onClose}
     >
