@@ -82,10 +82,12 @@ step("a gateway's meter is bound, and its home runs into arrears", async () => {
   await goTo('Meter data');
   await press("Bind a gateway's meter");
   await ui.findDialog().getByRole('combobox').selectOption('1');
+  assert.equal(await ui.findDialog().getByLabel('Export reading').inputValue(), '');
   await submit('Bind the meter', {
     'Meter number': '1001',
     'Public key': toHex(meter.key),
     'Import reading': '100',
+    'Export reading': '0',
     'Connection for import': '17',
   });
   await openMember(NAME);
@@ -124,6 +126,7 @@ step('the meter is replaced, and a wrong reading of the new one is corrected', a
     'Old meter: last export': '0',
     'Number of the new meter': '1002',
     'Import reading': '500',
+    'Export reading': '0',
   });
   await sendReading('2025-03-03T01:00Z', 511n);
   await seeArrears(2_00n + 3_30n);

@@ -53,8 +53,8 @@ interface AdmitOptions extends SubmitOptions, FactOptions {
   readonly participant?: string;
   readonly number?: string;
   readonly market: string;
-  readonly import: string;
-  readonly export: string;
+  readonly import?: string;
+  readonly export?: string;
   readonly request?: number;
   readonly requests?: boolean;
   readonly money?: string;
@@ -71,7 +71,7 @@ Examples:
   $ busbar admit --request 2 --account bb1... --key centre.json --dir ./net   # lost keys
   $ busbar admit --key-of home.json --max-import 17 --max-export 10 --key centre.json --dir ./net
   $ busbar admit --role meter --key-of meter.json --participant bb1... --number 000000000001 \\
-      --market spot --key centre.json --dir ./net --wait`;
+      --market spot --import 10234.5 --export 0 --key centre.json --dir ./net --wait`;
 
 export function register(program: Command): void {
   withHashNumber(withFacts(withSubmit(program.command('admit'))))
@@ -91,8 +91,8 @@ export function register(program: Command): void {
     )
     .option('--number <text>', 'meter number, as printed')
     .option('--market <id>', 'market in which to enrol the meter', '')
-    .option('--import <kWh>', 'current import register of the meter', '0')
-    .option('--export <kWh>', 'current export register of the meter', '0')
+    .option('--import <kWh>', 'current import register of the meter')
+    .option('--export <kWh>', 'current export register of the meter')
     .option('--requests', 'list the households that are waiting for admission')
     .option(
       '--request <number>',

@@ -12,7 +12,7 @@ import {
 import {
   type BindOptions,
   endMeter,
-  type EndOptions,
+  type RegisterOptions,
   replaceMeter,
   type ReplaceOptions,
   requireMeter,
@@ -57,8 +57,8 @@ export function registerOfCentre(meter: Command): void {
     .option('--public-key <hex>', "public key of the meter; default: the previous meter's key")
     .option('--key-of <file>', 'key file to read the public key from, instead of --public-key')
     .option('--market <id>', 'market in which to enrol the meter', '')
-    .option('--import <kWh>', 'current import register of the meter', '0')
-    .option('--export <kWh>', 'current export register of the meter', '0')
+    .option('--import <kWh>', 'current import register of the meter')
+    .option('--export <kWh>', 'current export register of the meter')
     .addHelpText('after', BIND_HELP)
     .action((whose: string, options: BindOptions) => bindMeter(whose, options));
   withFacts(withSubmit(meter.command('describe')), 'unchanged')
@@ -87,8 +87,8 @@ export function registerOfCentre(meter: Command): void {
   withSubmit(meter.command('end'))
     .description("end a meter's binding to a household that has moved out (centre only)")
     .argument('<account>', ACCOUNT_HELP)
-    .option('--import <kWh>', 'last import register of the meter; default: its newest reading')
-    .option('--export <kWh>', 'last export register of the meter; default: its newest reading')
+    .option('--import <kWh>', 'last import register of the meter; default: its reading, if recent')
+    .option('--export <kWh>', 'last export register of the meter; default: its reading, if recent')
     .addHelpText('after', END_HELP)
     .action(end);
 }
@@ -111,6 +111,6 @@ async function replace(text: string, options: ReplaceOptions & { at?: string }):
   await replaceMeter(work, { ...options, atMs });
 }
 
-async function end(text: string, options: EndOptions): Promise<void> {
+async function end(text: string, options: RegisterOptions): Promise<void> {
   await endMeter(await openMeterWork(text, options), options);
 }

@@ -24,7 +24,6 @@ import {
 import {
   fetchStalls,
   metersOf,
-  missedBy,
   type NamedMeter,
 } from '../../../community/src/meterChecks/meters.js';
 import { readMeterBook } from '../../../community/src/members/meterBook.js';
@@ -37,6 +36,7 @@ import {
   ReportedFailure,
 } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
+import { missedBy } from '../../../community/src/members/meterBinding.js';
 import { withBooks, withTolerance } from '../options/billing.js';
 import { formatCount } from '../../../core/src/plural.js';
 

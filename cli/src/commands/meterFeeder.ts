@@ -22,7 +22,8 @@ import {
   findingText,
   reportOf,
 } from '../../../community/src/meterChecks/feeder.js';
-import { metersOf, type NamedMeter, timesOf } from '../../../community/src/meterChecks/meters.js';
+import { timesOf } from '../../../community/src/members/meterBinding.js';
+import { metersOf, type NamedMeter } from '../../../community/src/meterChecks/meters.js';
 import { readMeterFile } from '../../../operator/src/meters/file.js';
 import {
   type JsonOption,

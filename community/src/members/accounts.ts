@@ -20,7 +20,7 @@ import { requireMember } from '../office/memberForm.js';
 import { type Member, updateMember } from '../register/members.js';
 import type { Office } from '../register/office.js';
 import { meterNumberIn } from './meterBinding.js';
-import { bindMeter, endMeter, type EndOptions, type MeterWork } from './meterChanges.js';
+import { bindMeter, endMeter, type RegisterOptions, type MeterWork } from './meterChanges.js';
 import { type Actor, bytesOf, submitTx } from '../../../operator/src/signing/submit.js';
 
 /** A reason is public for good, so the console offers no text in which a name could appear. */
@@ -103,7 +103,11 @@ export async function openMeterWork(office: Office, id: number): Promise<MeterWo
   return { actor: await office.openCentre(), participant };
 }
 
-export const endMemberMeter = async (office: Office, id: number, last: EndOptions): Promise<void> =>
+export const endMemberMeter = async (
+  office: Office,
+  id: number,
+  last: RegisterOptions,
+): Promise<void> =>
   endMeter(await openMeterWork(office, id), { ...last, dir: office.register.dir, wait: true });
 
 /** Registers are decimals in kWh, and capacities in kW. */

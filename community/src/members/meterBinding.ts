@@ -1,6 +1,6 @@
 // What the chain is told about a meter: who holds its key, in which steps it counts, and where it
 // rolls over (meters-and-grid "Who vouches").
-import type { WattHour } from '../../../core/src/amount.js';
+import { largest, type WattHour } from '../../../core/src/amount.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_RESOLUTION_WH, MIN_WRAP_WH } from '../../../core/src/limits.js';
@@ -11,7 +11,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { MAX_REGISTER_WH } from '../../../state/src/meters/registers.js';
 import { energyIn, pointed, wholeNumber } from '../../../operator/src/arguments.js';
-import { ENERGY_DECIMALS } from '../../../operator/src/connection/client.js';
+import { ENERGY_DECIMALS, type Parameters } from '../../../operator/src/connection/client.js';
 import { hasKind, needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import type { Actor } from '../../../operator/src/signing/submit.js';
 
@@ -79,4 +79,21 @@ export function chooseLastRegister(
   const newest = BigInt(known ?? 0) as WattHour;
   const shown = typed === undefined ? newest : energyIn(pointed(typed), name);
   return shown < newest && newest - shown < 1000n ? newest : shown;
+}
+
+export function timesOf({ markets }: Pick<Parameters, 'markets'>, id: string) {
+  const market = markets.find((one) => one.id === id);
+  if (market === undefined) return undefined;
+  const deadlineMs = BigInt(String(market.params.readingDeadlineMs ?? 0));
+  return { periodMs: BigInt(market.periodMs), deadlineMs };
+}
+
+type Read = { readonly market: string; readonly endMs: string };
+
+/** Periods after its newest reading whose deadline has passed. */
+export function missedBy(meter: Read, parameters: Parameters, nowMs: bigint): bigint {
+  const times = timesOf(parameters, meter.market);
+  if (times === undefined) return 0n;
+  const { periodMs, deadlineMs } = times;
+  return largest((nowMs - deadlineMs) / periodMs - BigInt(meter.endMs) / periodMs, 0n);
 }

@@ -36,6 +36,7 @@ import {
   makeIn,
   makeOf,
   meterNumberIn,
+  missedBy,
 } from './meterBinding.js';
 import { readMeterBook } from './meterBook.js';
 
@@ -68,17 +69,27 @@ async function findEarlierMeter({ client }: Actor, home: AccountId) {
 }
 
 /** Registers are decimals in kWh, here and below. */
-export interface BindOptions extends SubmitOptions, GivenKey, FactOptions, NumberOptions {
+export interface RegisterOptions extends SubmitOptions {
+  readonly import?: string | undefined;
+  readonly export?: string | undefined;
+}
+
+/** What a guess misses is billed to the wrong party, so only a demo may guess. Throws USAGE. */
+function requireRegisters({ parameters }: Actor, given: RegisterOptions): void {
+  if (!parameters.demo && (given.import === undefined || given.export === undefined))
+    throw new ExplainedError('USAGE', explain('errors.meters.noRegisters'));
+}
+
+export interface BindOptions extends RegisterOptions, GivenKey, FactOptions, NumberOptions {
   readonly number: string;
   readonly market: string;
-  readonly import: string;
-  readonly export: string;
 }
 
 /** The meter is described only if the options say something about it. */
 export async function bindMeter(work: MeterWork, options: BindOptions): Promise<void> {
   const { actor, participant, send = submitTx } = work;
   const number = meterNumberIn(options.number);
+  requireRegisters(actor, options);
   const facts = isDescribed(options) ? factsIn(actor, options, 'unknown') : undefined;
   const isNamed = options.publicKey !== undefined || options.keyOf !== undefined;
   const before = isNamed ? undefined : await findEarlierMeter(actor, participant);
@@ -87,8 +98,8 @@ export async function bindMeter(work: MeterWork, options: BindOptions): Promise<
     market: options.market || (before?.market ?? ''),
     participant,
     meterKey,
-    importWh: energyIn(options.import, 'import'),
-    exportWh: energyIn(options.export, 'export'),
+    importWh: energyIn(options.import ?? '0', 'import'),
+    exportWh: energyIn(options.export ?? '0', 'export'),
   };
   const account = before?.account ?? printAccount(accountIdOf(actor.chainId, meterKey));
   const about = { account, participant: printAccount(participant), number };
@@ -146,15 +157,12 @@ export async function replaceMeter(work: MeterWork, options: ReplaceOptions): Pr
   }
 }
 
-export interface EndOptions extends SubmitOptions {
-  /** By default the newest reading. */
-  readonly import?: string | undefined;
-  readonly export?: string | undefined;
-}
-
-export async function endMeter(work: MeterWork, options: EndOptions): Promise<void> {
+/** The registers default to the newest reading, unless the meter has missed a deadline since. */
+export async function endMeter(work: MeterWork, options: RegisterOptions): Promise<void> {
   const { actor, participant, send = submitTx } = work;
   const { meter, about } = await requireMeter(work, options);
+  if (missedBy(meter, actor.parameters, await finalTime(actor.client)) > 0n)
+    requireRegisters(actor, options);
   const body = {
     market: '',
     participant,

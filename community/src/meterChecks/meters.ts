@@ -1,12 +1,9 @@
-// The meters of a chain as its operator looks at them: with the names of their homes, and how many
-// periods were settled without them.
+// The meters of a chain as its operator looks at them: with the names of their homes.
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
 import type { Caller } from '../../../bills/src/statement/build.js';
-import { largest } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { compareMeterNumbers } from '../../../core/src/meterNumber.js';
 import { accountsOf, nameOfHome, pagesOf } from '../../../operator/src/connection/allPages.js';
-import type { Parameters } from '../../../operator/src/connection/client.js';
 import type { MeterBook } from '../members/meterBook.js';
 import { gapsOf, type Stall } from './gaps.js';
 
@@ -42,19 +39,4 @@ export async function fetchStalls(
     if (error instanceof ProtocolError && error.data?.isUnknownMethod === true) return [];
     throw error;
   }
-}
-
-export function timesOf({ markets }: Pick<Parameters, 'markets'>, id: string) {
-  const market = markets.find((one) => one.id === id);
-  if (market === undefined) return undefined;
-  const deadlineMs = BigInt(String(market.params.readingDeadlineMs ?? 0));
-  return { periodMs: BigInt(market.periodMs), deadlineMs };
-}
-
-/** Periods after its newest reading whose deadline has passed. */
-export function missedBy(meter: NamedMeter, parameters: Parameters, nowMs: bigint): bigint {
-  const times = timesOf(parameters, meter.market);
-  if (times === undefined) return 0n;
-  const { periodMs, deadlineMs } = times;
-  return largest((nowMs - deadlineMs) / periodMs - BigInt(meter.endMs) / periodMs, 0n);
 }

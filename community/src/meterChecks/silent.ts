@@ -3,7 +3,7 @@ import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { accountsOf, nameOfHome, pagesOf } from '../../../operator/src/connection/allPages.js';
 import type { Office } from '../register/office.js';
 import { listMembers } from '../register/members.js';
-import { missedBy } from './meters.js';
+import { missedBy } from '../members/meterBinding.js';
 
 /** In the order of urgency. */
 const METER_STATES = ['silent', 'neverReported', 'waiting', 'reporting', 'ended'] as const;
@@ -48,7 +48,7 @@ export async function listMeterStates({ register, client }: Reader): Promise<Met
     const { participant: account, number = '', correction } = meter;
     const member = members.get(account);
     const name = member?.name || chainNames.get(account) || '';
-    const isLate = missedBy({ home: name, ...meter }, parameters, BigInt(time)) > 0n;
+    const isLate = missedBy(meter, parameters, BigInt(time)) > 0n;
     const [late, inTime] =
       meter.sequence === '0'
         ? (['neverReported', 'waiting'] as const)

@@ -44,7 +44,7 @@ const Registers = (props: { importValue?: string; exportValue?: string }): JSX.E
       label={meterWords().export}
       name="export"
       type="decimal"
-      value={props.exportValue ?? '0'}
+      value={props.exportValue}
       isRequired
     />
   </div>
@@ -142,7 +142,7 @@ export function ReplaceSheet({ meter, onClose }: MeterSheetProps): JSX.Element {
         <Input label={words.oldExport} name="oldExport" type="decimal" isRequired />
       </div>
       <Input label={words.newNumber} name="number" hint={words.resetHint} isRequired />
-      <Registers importValue="0" />
+      <Registers />
     </FormSheet>
   );
 }
