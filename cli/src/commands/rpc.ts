@@ -5,7 +5,14 @@ import { wordsOf } from '../../../rpc/src/methods/openrpc.js';
 import { METHODS } from '../../../rpc/src/methods/table.js';
 import { homeOf, openClient } from '../../../operator/src/connection/client.js';
 import { omitWhoTold } from '../../../operator/src/connection/ownHome.js';
-import { type Column, printJson, printLine, printTable } from '../../../platform/src/print.js';
+import {
+  type Column,
+  printJson,
+  printLine,
+  printTable,
+  ReportedFailure,
+} from '../../../platform/src/print.js';
+import type { ConsoleMethods } from '../../../sdk/src/consoleMethods.generated.js';
 import type { ConsoleOptions } from '../console/callMethod.js';
 import { withNode } from '../options/node.js';
 
@@ -25,6 +32,18 @@ Examples:
 
 /** It loads the whole billing application. */
 const loadConsole = () => import('../console/callMethod.js');
+
+type Result<Name extends keyof ConsoleMethods> = ConsoleMethods[Name]['result'];
+
+/** The methods whose result can say that some of their work was not done. */
+const IS_INCOMPLETE: Readonly<Record<string, (result: never) => boolean>> = {
+  tx_submit: ({ status }: { status: string }) => status !== 'accepted',
+  data_import: (files: Result<'data_import'>) =>
+    files.some(({ isRefused, questions }) => isRefused || questions.length > 0),
+  bank_import: ({ counts }: Result<'bank_import'>) =>
+    counts.otherAccount + counts.otherCurrency + counts.unclear > 0,
+  mail_send: ({ failed, uncertain, left }: Result<'mail_send'>) => failed + uncertain + left > 0,
+};
 
 interface RpcCommandOptions extends ConsoleOptions {
   readonly list?: boolean;
@@ -58,6 +77,8 @@ async function run(
   const result = await call(method, params, options);
   if (options.json === true) printJson(result);
   else process.stdout.write(`${JSON.stringify(result, null, 2)}\n`);
+  if (IS_INCOMPLETE[method]?.(result as never))
+    throw new ReportedFailure('CHECK_FAILED', `${method} left work undone: see its result`);
 }
 
 async function isForConsole(method: string, options: RpcCommandOptions): Promise<boolean> {

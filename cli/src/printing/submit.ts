@@ -44,9 +44,5 @@ export async function submitAndPrint<K extends TxKind>(
       'This is the transaction of an earlier, equal command that had failed, so nothing is ' +
         'booked twice. If you meant a further one, run the command again.',
     );
-  if (done.status === 'unknown')
-    printDiagnostic(
-      'The node could not confirm it. Repeat the command to resume this transaction.',
-    );
   return done;
 }

@@ -127,7 +127,8 @@ export async function deliverTx(
   { wait, wasSent = false }: Sending,
 ): Promise<Submitted> {
   const status = await handIn(client, tx, wasSent);
-  return wait ? awaitFinal(client, tx) : { id: tx.id, status };
+  if (wait) return awaitFinal(client, tx);
+  return status === 'accepted' ? { id: tx.id, status } : throwTimeout(tx);
 }
 
 /** `open`: it can still enter a block. `closing`: the node's clock has passed its end. */

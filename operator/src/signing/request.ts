@@ -72,12 +72,6 @@ export class SigningRequest {
     removePendingFile(file);
   }
 
-  /** Leaves the record to the next equal request, even if this one succeeds. */
-  abandon(file: PendingFile): void {
-    this.#own.delete(file);
-    assignPendingFile(file, NOBODY);
-  }
-
   /** Runs `deliver`, during which a signal leaves the transaction's outcome unknown. */
   async watch<Result>(sent: Sent, deliver: () => Promise<Result>): Promise<Result> {
     if (this.#onInterrupt !== undefined && this.#underWay.size === 0)
@@ -99,7 +93,7 @@ export class SigningRequest {
       for (const file of [...this.#own, ...this.#obsolete]) this.forget(file);
       return result;
     } catch (error) {
-      for (const file of [...this.#own]) this.abandon(file);
+      for (const file of this.#own) assignPendingFile(file, NOBODY);
       // The connection was lost after a transaction had been sent, so part of the work is done.
       if (this.#last && error instanceof ProtocolError && error.code === 'RPC_UNREACHABLE')
         throw new UnknownOutcome({ ...this.#last, cause: error.code, why: explainError(error) });

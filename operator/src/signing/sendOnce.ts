@@ -115,7 +115,6 @@ async function runAttempt<Result extends Submitted | undefined>(
   try {
     const done = await request.watch(delivery, deliver);
     if (file && done === undefined) request.forget(file);
-    if (file && done?.status === 'unknown') request.abandon(file);
     return done;
   } catch (error) {
     if (file && error instanceof NotAccepted) request.forget(file);
