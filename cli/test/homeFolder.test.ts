@@ -76,7 +76,7 @@ test('without a node the status and a payout say so in one line', async (t) => {
   t.after(() => door.close());
   const { out } = await run('status', '--dir', dir);
   assert.match(out, /up to block 570, made \d+ s ago; no node is responding\n/);
-  assert.match(out, /post to +http:\/\/127\.0\.0\.1:9111\/meter\n/);
+  assert.match(out, /post to +http:\/\/127\.0\.0\.1:9111\/meter, with .* state\/meter-token\n/);
   assert.match(out, /today +no trade is settled yet\n/);
   const todayAt = async (earned: string): Promise<string> => {
     status.today = { earned, sold: '1.5', bought: '0' };

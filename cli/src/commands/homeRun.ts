@@ -213,7 +213,9 @@ function linesOf(found: HomeStatus): readonly (readonly [name: string, text: str
     ...(found.correction
       ? [['corrected', describeCorrection(found.correction, currency)] as const]
       : []),
-    ...(postTo === undefined ? [] : [['post to', postTo] as const]),
+    ...(postTo === undefined
+      ? []
+      : [['post to', `${postTo}, with the token in state/meter-token`] as const]),
     ...(found.devices ?? []).map(({ device, text }) => [labelDevice(device), text] as const),
     ['checked', `${checkedText(found)}${by}`],
     ...(found.audit ? [['bills', describeAudit(found.audit)] as const] : []),

@@ -60,6 +60,8 @@ export const homePaths = (dir: string) => ({
   moveOut: join(dir, 'state', 'move-out.json'),
   /** For programs on this machine that ask the home. */
   token: join(dir, 'state', 'token'),
+  /** For meters and devices: it only posts their values. */
+  meterToken: join(dir, 'state', 'meter-token'),
   /** The hashed tokens of the member's programs, and their orders, spending and events. */
   programs: join(dir, 'state', 'programs.json'),
   programRecords: join(dir, 'state', 'programs.jsonl'),

@@ -30,6 +30,8 @@ const MAX_SOCKET_PATH = 100;
 const SENDING_MS = 10_000;
 const TOKEN_BYTES = 24;
 const LOCAL = '127.0.0.1';
+/** Where meters and devices post their values. */
+export const POSTED = /^\/(meter|devices)(\/|$)/;
 
 /** The folder may lie deep: then the socket is named by way of the open folder. */
 function socketPath(path: string): string {
@@ -64,6 +66,7 @@ export function askRunning(paths: HomePaths, path: string, body: unknown): Promi
 
 const UNKNOWN_ORIGIN =
   'only programs on this computer may connect, and web pages whose origin their token lists';
+const ONLY_VALUES = "a meter's token is valid only for posts to /meter and /devices";
 
 /** A page in a browser may call every port of its machine. */
 const refusePage = (head: IncomingHttpHeaders, origins: readonly string[]): Answered | undefined =>
@@ -78,8 +81,9 @@ const createSocketDoor = (answer: Answer): Door => ({
   refuseToken: () => undefined,
 });
 
-/** The port takes the member's token for every path, and a program's for JSON-RPC alone. */
-function createPortDoor(answer: Answer, token: string, programs: ProgramTokens): Door {
+/** The member's token opens every path, a meter's only `POSTED`, and a program's only JSON-RPC. */
+function createPortDoor(answer: Answer, paths: HomePaths, programs: ProgramTokens): Door {
+  const [token, meterToken] = [tokenIn(paths.token), tokenIn(paths.meterToken)];
   const listOrigins = (): readonly string[] => programs.all.flatMap(({ origins }) => origins);
   return {
     answer,
@@ -88,6 +92,8 @@ function createPortDoor(answer: Answer, token: string, programs: ProgramTokens):
     identify: (given) => programs.identify(given)?.id,
     refuseToken(given, path, head) {
       if (same(given, token)) return refusePage(head, []);
+      if (same(given, meterToken))
+        return POSTED.test(path) ? refusePage(head, []) : refusal(403, 'RPC_TOKEN', ONLY_VALUES);
       const program = programs.identify(given);
       if (program === undefined) return refusal(401, 'RPC_TOKEN', UNKNOWN_TOKEN);
       programs.noteUse(program);
@@ -161,7 +167,7 @@ export async function openDoor({ dir, paths, port, answer }: DoorOptions): Promi
   const own = serverOf(createSocketDoor(answer));
   await hold(own, paths.socket, inUse(dir));
   const programs = new ProgramTokens(paths.programs);
-  const local = serverOf(createPortDoor(answer, tokenIn(paths.token), programs));
+  const local = serverOf(createPortDoor(answer, paths, programs));
   const found = await portFor(local, LOCAL, port);
   return {
     url: found === undefined ? undefined : `http://${LOCAL}:${found}`,

@@ -8,14 +8,13 @@ import { homePaths } from '../../../home/src/folder/paths.js';
 import { readSettings } from '../../../home/src/folder/settings.js';
 import type { PhoneRequests } from '../../../home/src/phones/phones.js';
 import { startHome } from '../../../home/src/run/program.js';
+import { POSTED } from '../../../home/src/serve/door.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { askRole, type Exchange, relay } from './forward.js';
 import { describeProblem, sendProblem } from './respond.js';
 import type { RoleOptions, RunningRole } from './role.js';
 
-/** Where meters and devices post their values, with the token in state/token. */
-const POSTED = /^\/(meter|devices)(\/|$)/;
 /** The page wants a token, although Home Assistant's user needs none. */
 const NO_TOKEN = 'home-assistant';
 
