@@ -1,10 +1,10 @@
-// `busbar token`: prints an access token that only reads, for Prometheus and other monitors.
+// `busbar token`: prints a token that opens only /metrics, for Prometheus and other monitors.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
-import { provideReadToken } from '../../../node/src/query/tokens.js';
+import { provideMetricsToken } from '../../../node/src/query/tokens.js';
 import { printJson, printLine, printDiagnostic } from '../../../platform/src/print.js';
 
 interface TokenOptions {
@@ -13,9 +13,8 @@ interface TokenOptions {
 }
 
 const HELP = `
-The token has the scope read and no other: it sends no transaction and operates nothing. It is in
-the node's file of tokens. If that file has none, the command adds one, which the node accepts after
-its next start.
+The token has the scope metrics, which opens /metrics and nothing else. If the node's file of tokens
+has none, the command adds one, which the node accepts after its next start.
 
 Example:
   $ busbar token > token`;
@@ -30,7 +29,7 @@ function printToken({ dir, json }: TokenOptions): void {
   const { tokens } = loadOptions(dir).rpc;
   if (tokens === undefined)
     throw new ProtocolError('CONFIG', `${dir}: node.toml names no file of tokens; set rpc.tokens`);
-  const { token, isNew } = provideReadToken(tokens);
+  const { token, isNew } = provideMetricsToken(tokens);
   if (json === true) printJson({ token, needsRestart: isNew });
   else printLine(token);
   if (isNew && json !== true)

@@ -77,7 +77,7 @@ export const SUMMARIES: ReadonlyMap<string, string> = new Map(
     upgrade: "upgrade a running chain to a newer rules version, with its validators' approval",
     validator: "list, add, replace or remove validators, or move the centre's role",
     verifier: 'save the HTML page with which members check invoices',
-    token: 'print an access token that only reads, for monitoring',
+    token: 'print an access token that opens only /metrics, for monitoring',
     verify: 'verify the proofs in a statement, bill or other file, offline',
     version: 'print the version of this program',
     watch: 'print the events of final blocks, one JSON document per line',

@@ -43,16 +43,16 @@ const drawEntry = (...scopes: TokenEntry['scopes']): TokenEntry => ({
   scopes,
 });
 
-/** The text of a new node's file: the operator's token, and one that only reads. */
+/** The text of a new node's file: the operator's token, and one for the metrics. */
 export const createTokensText = (): string =>
-  JSON.stringify([drawEntry('read', 'trade', 'operate'), drawEntry('read')]);
+  JSON.stringify([drawEntry('read', 'trade', 'operate'), drawEntry('metrics')]);
 
-/** Adds a token that only reads if the file has none. Throws CONFIG, STORE_WRITE. */
-export function provideReadToken(path: string): { token: string; isNew: boolean } {
+/** Adds a token that opens only /metrics if the file has none. Throws CONFIG, STORE_WRITE. */
+export function provideMetricsToken(path: string): { token: string; isNew: boolean } {
   const entries = readTokens(path);
-  const found = entries.find(({ scopes, accounts }) => scopes.join() === 'read' && !accounts);
+  const found = entries.find(({ scopes }) => scopes.join() === 'metrics');
   if (found !== undefined) return { token: found.token, isNew: false };
-  const [added, { uid, gid }] = [drawEntry('read'), statSync(path)];
+  const [added, { uid, gid }] = [drawEntry('metrics'), statSync(path)];
   replaceFile(path, `${JSON.stringify([...entries, added], null, 2)}\n`);
   // A file that root has replaced must stay readable for the node's user.
   if (process.getuid?.() === 0) chownSync(path, uid, gid);

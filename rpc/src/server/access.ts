@@ -4,13 +4,14 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { accountIn } from '../../../core/src/ids.js';
 import { Budget, Share } from './budget.js';
 
-export const SCOPES = ['read', 'trade', 'operate', 'oversee'] as const;
+export const SCOPES = ['read', 'trade', 'operate', 'oversee', 'metrics'] as const;
 
 export type Scope = (typeof SCOPES)[number];
 
 /** `oversee` reads everything and changes nothing; an operator's token may see its overview. */
 export const hasScope = (scopes: ReadonlySet<Scope>, scope: Scope): boolean =>
   scopes.has(scope) ||
+  (scope === 'metrics' && hasScope(scopes, 'read')) ||
   (scope === 'read' && scopes.has('oversee')) ||
   (scope === 'oversee' && scopes.has('operate'));
 

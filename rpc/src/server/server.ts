@@ -228,7 +228,7 @@ function addRoutes(app: FastifyInstance, shared: Shared): void {
   });
   app.get('/metrics', async (request, reply) => {
     const session = sessionOf(shared, request);
-    if (session === undefined || !hasScope(session.scopes, 'read'))
+    if (session === undefined || !hasScope(session.scopes, 'metrics'))
       return refuse(reply, 401, 'no token');
     const stopwatch = session.vital.startStopwatch();
     const text = await port.metrics();

@@ -40,7 +40,7 @@ test('every method in every scope', async () => {
   const { server, ask } = await fixture();
   const tokens = { read: 'reader', trade: 'trader', operate: 'operator', oversee: 'overseer' };
   for (const [name, { scope }] of Object.entries(METHODS)) {
-    for (const other of SCOPES) {
+    for (const other of SCOPES.filter((one) => one !== 'metrics')) {
       // A parameter that no method has: who gets to the check of parameters had the scope.
       const { error } = await ask(name, { zz: '1' }, tokens[other]);
       const isAllowed =
