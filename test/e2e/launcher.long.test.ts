@@ -210,6 +210,26 @@ step(
   noBrowser,
 );
 
+/** Signs in a further browser, which gets a one-time link with `request`, and signs it out. */
+async function abandonLink(request: 'enter' | 'passwordLink'): Promise<string | undefined> {
+  const { token } = await centre.call('claim', { code: (await centre.call('newCode')).code });
+  const { url } = await centre.call(request, {}, { token });
+  const { browsers } = await centre.call('browsers', {}, { token });
+  await centre.call('signOut', { id: browsers.find((one: { isThis: boolean }) => one.isThis).id });
+  return /signUp=(.+)/.exec(url)?.[1];
+}
+
+step("signing a browser out ends the console's sessions, and its link", async () => {
+  const signIn = async () => (await centre.request('api/signIn', { body: OPERATOR })).json.token;
+  const token = await signIn();
+  assert.equal((await centre.request('api/session', { body: {}, token })).status, 200);
+  const body = { ...OPERATOR, code: await abandonLink('passwordLink') };
+  assert.equal((await centre.request('api/session', { body: {}, token })).status, 401);
+  assert.equal((await centre.request('api/signUp', { body })).json.code, 'NOT_FOUND');
+  site.token = await signIn();
+  await site.call('audit_list', {});
+});
+
 step('a home in the folder itself runs, with the signed-in browser as its owner', async () => {
   const { file } = await site.call('members_invite', { name: 'Member 1', maxImport: '17' });
   writeFileSync(join(root, 'invitation'), file);
@@ -252,6 +272,9 @@ step("from the network, the home's own token only posts values", async () => {
   const post = async () => (await home.request('meter', { body, token })).json.importWh;
   assert.equal(await until('the meter', post), '234600');
   assert.ok(!home.log.includes(token));
+  const ofMeter = { body, token: readFileSync(join(home.dir, 'state/meter-token'), 'utf8').trim() };
+  assert.equal((await home.request('meter', ofMeter)).status, 200);
+  assert.equal((await home.request('', ofMeter)).status, 403);
 });
 
 step("a program's token and origin reach the home unchanged", async () => {
@@ -356,5 +379,8 @@ step("a neighbour's node leads to its votes and its explorer", async () => {
   const search = (text: string) => centre.request('api/explorer_search', { body: { text }, token });
   assert.deepEqual((await search('1')).json[0], { kind: 'block', id: '1', name: '' });
   assert.equal((await search('')).json.code, 'USAGE');
+  const body = { code: await abandonLink('enter') };
+  assert.equal((await search('1')).status, 401);
+  assert.equal((await centre.request('api/signUp', { body })).json.code, 'NOT_FOUND');
   assert.equal(await centre.stop('SIGINT'), 0);
 });

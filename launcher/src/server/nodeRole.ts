@@ -3,12 +3,23 @@ import { join } from 'node:path';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
+import { addAuditEntry } from '../../../community/src/access/auditLog.js';
+import { createSignUpLink, listOperators } from '../../../community/src/access/operators.js';
+import { createVotingLink } from '../../../community/src/access/votingLink.js';
+import { endAllSessions } from '../../../community/src/console/server/sessions.js';
+import type { Register } from '../../../community/src/register/database.js';
 import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
 import { runNodes } from '../setup/runNodes.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import type { Caller } from './caller.js';
 import { askRole, relay } from './forward.js';
 import type { RoleOptions, RunningRole } from './role.js';
+
+async function useRegister(own: RoleOptions, use: (register: Register) => string): Promise<string> {
+  const { openOffice } = await import('../../../community/src/office/open.js');
+  const config = join(own.folders.community, 'node.toml');
+  return openOffice({ config, create: true }, ({ register }) => use(register));
+}
 
 /** With `asker`, the name of a browser, it gives a sign-up link although there are operators. */
 async function enterConsole(own: RoleOptions, caller: Caller, asker?: string): Promise<string> {
@@ -17,14 +28,7 @@ async function enterConsole(own: RoleOptions, caller: Caller, asker?: string): P
     const url = `${own.locate()?.address ?? ''}/start/`;
     throw new ExplainedError('NOT_ALLOWED', explain('errors.launcher.needsTls', { url }));
   }
-  const [{ openOffice }, { createSignUpLink, listOperators }, { addAuditEntry }] =
-    await Promise.all([
-      import('../../../community/src/office/open.js'),
-      import('../../../community/src/access/operators.js'),
-      import('../../../community/src/access/auditLog.js'),
-    ]);
-  const config = join(own.folders.community, 'node.toml');
-  return openOffice({ config, create: true }, ({ register }) => {
+  return useRegister(own, (register) => {
     if (asker !== undefined)
       addAuditEntry(register, {
         operator: asker,
@@ -68,8 +72,13 @@ export async function startNodeRole(own: RoleOptions): Promise<RunningRole> {
     async enter(caller) {
       requireOrigin();
       if (options.console !== undefined) return enterConsole(own, caller);
-      const { createVotingLink } = await import('../../../community/src/access/votingLink.js');
       return createVotingLink(options.dataDir, '../votes/');
+    },
+    async signOut() {
+      // No session knows its browser, so all end. A new link, which nobody gets, ends the last.
+      endAllSessions();
+      if (options.console === undefined) createVotingLink(options.dataDir, '');
+      else await useRegister(own, (register) => createSignUpLink(register, ''));
     },
     ...(options.console !== undefined && {
       createPasswordLink: (caller, browser) => enterConsole(own, caller, browser),

@@ -140,10 +140,11 @@ export const HANDLERS: Handlers = {
     };
   },
   newCode: ({ code }) => ({ code: code.issue(), minutes: SIGN_IN_CODE_MS / 60_000 }),
-  signOut({ browsers, code, params }) {
+  async signOut({ browsers, code, params, runner }) {
     browsers.remove(parseParams(z.strictObject({ id: z.string().max(100) }), params).id);
     // That browser may have made the open code.
     code.withdraw();
+    await runner.running?.signOut?.();
     return {};
   },
 };

@@ -25,6 +25,8 @@ export interface RunningRole {
   enter(caller: Caller): Promise<string>;
   /** Like `enter`, with a link on which a treasurer chooses a new password. */
   createPasswordLink?(caller: Caller, browser: string): Promise<string>;
+  /** Ends the sessions and one-time links that a browser may keep after it was signed out. */
+  signOut?(): Promise<void>;
   /** It has no more work, and `stop` releases its folder. */
   isRetired?(): boolean;
   serve(exchange: Exchange, isSignedIn: boolean): Promise<void>;

@@ -1,5 +1,6 @@
 // Operators' sessions, and the count of attempts to get one. Both are in memory only, so a restart
 // signs everybody out and a backup holds no session.
+import { BroadcastChannel } from 'node:worker_threads';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
 import { createToken, hashToken } from '../../access/links.js';
@@ -15,6 +16,15 @@ export interface Session {
   confirmedMs: number;
 }
 
+const END_ALL = 'end all sessions';
+
+/** Reaches the sessions of every thread of this process. */
+export function endAllSessions(): void {
+  const channel = new BroadcastChannel(END_ALL);
+  channel.postMessage(null);
+  channel.close();
+}
+
 export class Sessions {
   readonly #now: () => number;
   readonly #findVersion: (operator: string) => string;
@@ -24,6 +34,7 @@ export class Sessions {
   constructor(now: () => number, findPasswordVersion: (operator: string) => string) {
     this.#now = now;
     this.#findVersion = findPasswordVersion;
+    new BroadcastChannel(END_ALL).unref().onmessage = () => this.#open.clear();
   }
 
   /** Returns the token. */
