@@ -68,6 +68,7 @@ export function register(program: Command): void {
     );
   addRange(parked.command('unwind'))
     .description('propose that parked periods end without trading and are billed at grid prices')
+    .option('--yes', 'do not ask for confirmation')
     .addHelpText('after', UNWIND_HELP)
     .action((market: string | undefined, options: RemedyOptions) =>
       proposeRemedy({ kind: 'unwind' }, market, options),

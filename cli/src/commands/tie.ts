@@ -62,6 +62,7 @@ export function register(program: Command): void {
     .requiredOption('--limit <amount>', 'the most that one region may owe the other')
     .option('--new-checkpoint', 'replace the trusted header, after a freeze or expired trust')
     .option('--dry-run', 'check both regions without sending the proposal')
+    .option('--yes', 'do not ask for confirmation')
     .addHelpText('after', PROPOSE_HELP)
     .action(proposeTie);
   withNode(tie.command('list'))
@@ -93,6 +94,7 @@ export function register(program: Command): void {
   withTie(withSubmit(tie.command('close')))
     .description('propose that a tie takes no new contracts')
     .option('--write-off', 'propose to refund the overdue locks of a closed or frozen tie')
+    .option('--yes', 'do not ask before a write-off')
     .addHelpText('after', formatExample('close valley'))
     .action(closeTie);
 }

@@ -45,6 +45,7 @@ export async function confirmProposal(
 export interface PreviewOptions extends SubmitOptions {
   readonly dryRun?: boolean;
   readonly ask?: boolean;
+  readonly yes?: boolean;
 }
 
 /** The output of --dry-run. */

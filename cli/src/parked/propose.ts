@@ -3,7 +3,7 @@
 import { largest, least, type PeriodIndex } from '../../../core/src/amount.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { periodIn } from '../../../operator/src/arguments.js';
-import { openNode, printUnsent, propose } from '../governance/proposal.js';
+import { confirmProposal, openNode, printUnsent, propose } from '../governance/proposal.js';
 import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
 import { fetchParked, type Parked } from './list.js';
 
@@ -11,6 +11,7 @@ export interface RemedyOptions extends SubmitOptions {
   readonly period?: string;
   readonly expire?: boolean;
   readonly dryRun?: boolean;
+  readonly yes?: boolean;
 }
 
 /** Throws NOT_PARKED, USAGE. */
@@ -63,5 +64,11 @@ export async function proposeRemedy(
   const lastPeriod = periods.reduce((a, b) => largest(a, b));
   const about = { firstPeriod: `${firstPeriod}`, lastPeriod: `${lastPeriod}` };
   if (options.dryRun === true) return printUnsent({ kind, market, ...about }, options);
+  if (kind === 'unwind' && !actor.parameters.demo)
+    await confirmProposal(
+      `The unpaid trades of the parked periods ${firstPeriod} to ${lastPeriod} of ${market} will ` +
+        'be cancelled, and their energy billed at grid prices. This cannot be undone.',
+      options,
+    );
   await propose(actor, { kind, body: { market, firstPeriod, lastPeriod }, about }, options);
 }

@@ -21,7 +21,13 @@ import {
 import { needKind } from '../../../operator/src/connection/rulesOfChain.js';
 import { Faults, OUTAGES, type ServiceOptions } from '../../../operator/src/participant/service.js';
 import { SHOWN_DIGITS } from '../../../operator/src/governance/changeList.js';
-import { openNode, type PreviewOptions, printUnsent, propose } from '../governance/proposal.js';
+import {
+  confirmProposal,
+  openNode,
+  type PreviewOptions,
+  printUnsent,
+  propose,
+} from '../governance/proposal.js';
 import {
   type JsonOption,
   printDiagnostic,
@@ -194,17 +200,19 @@ export async function proposeTie(tie: string, options: ProposeOptions): Promise<
     body: { ...body, checkpoint: trusted && body.checkpoint },
     about,
   } as const;
-  await proposeEnds(actor, [tx, other && { kind: 'tie', body: other.body }], options);
   if (trusted !== undefined)
     printDiagnostic(
-      `Compare the checkpoint by phone. The operator of ${there.name} reads its hash from: ` +
-        `busbar rpc chain_header '{"height":"${trusted.height}"}'`,
+      `Compare the checkpoint by phone. Its hash is ${trusted.hash}, which the operator of ` +
+        `${there.name} reads from: busbar rpc chain_header '{"height":"${trusted.height}"}'`,
     );
+  if (!parameters.demo)
+    await confirmProposal(`Contracts over the tie ${tie} cannot be taken back.`, options);
+  await proposeEnds(actor, [tx, other && { kind: 'tie', body: other.body }], options);
 }
 
 export async function closeTie(
   tie: string,
-  options: TieOptions & { readonly writeOff?: boolean },
+  options: TieOptions & { readonly writeOff?: boolean; readonly yes?: boolean },
 ): Promise<void> {
   const actor = await openNode(options);
   needKind(actor, 'tie');
@@ -216,6 +224,8 @@ export async function closeTie(
       const tx = { body: { market, tie }, about: { tie } };
       return isWriteOff ? { kind: 'writeOffTie', ...tx } : { kind: 'closeTie', ...tx };
     });
+  if (first !== undefined && isWriteOff && !actor.parameters.demo)
+    await confirmProposal(`The overdue locks of ${tie} will be refunded for good.`, options);
   if (first !== undefined) return proposeEnds(actor, [first, second], options);
   throw isWriteOff
     ? new ProtocolError('NOT_FOUND', `the tie ${tie} has no undecided lock to write off`)
