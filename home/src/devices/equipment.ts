@@ -33,7 +33,10 @@ export function equipmentOf(
       capacityWh: unitsOf(battery.capacityKwh),
       mostW: unitsOf(battery.mostKw),
       lossPercent: BigInt(battery.lossPercent),
-      wear: parsePrice(battery.wearPerKwh, 'battery.wearPerKwh'),
+      wear: parsePrice(
+        battery.wearPerKwh ?? (priceDecimals < 2 ? '0' : '0.04'),
+        'battery.wearPerKwh',
+      ),
       reserveWh: (unitsOf(battery.capacityKwh) * BigInt(battery.reservePercent)) / 100n,
       ...(battery.sellToNeighbours === true && { sellsToNeighbours: true }),
       ...(described.evcc?.batteryModes && { modes: described.evcc.batteryModes }),

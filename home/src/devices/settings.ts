@@ -24,8 +24,8 @@ const battery = z.strictObject({
   mostKw: kW,
   /** Of charging and giving together. */
   lossPercent: z.int().min(0).max(50).default(10),
-  /** What each kWh that it gives costs of its life, in the currency. */
-  wearPerKwh: price.default('0'),
+  /** What each kWh that it gives costs of its life, in the currency; absent: 0.04. */
+  wearPerKwh: price.optional(),
   reservePercent: z.int().min(0).max(99).default(10),
   /** Whether it sells to neighbours what the home will not need; absent: no. */
   sellToNeighbours: z.boolean().optional(),
