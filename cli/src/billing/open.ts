@@ -5,11 +5,12 @@ import { pointed } from '../../../operator/src/arguments.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { readMeterBook } from '../../../community/src/members/meterBook.js';
 import { type JsonOption, printDiagnostic } from '../../../platform/src/print.js';
-import { spanOf, type SpanOptions } from '../../../operator/src/connection/spanOptions.js';
+import type { SpanOptions } from '../../../operator/src/connection/spanOptions.js';
 import { type Books, collectBooks } from '../../../community/src/prepaid/collect.js';
 import { countForgotten } from '../../../community/src/prepaid/proofs.js';
 import { fetchHistory } from '../../../community/src/register/history.js';
 import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
+import { findSpan } from './span.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 export interface BooksOptions extends NodeOptions, SpanOptions, JsonOption {}
@@ -25,7 +26,7 @@ export async function openBooks(options: BooksOptions) {
     toldMs = Date.now();
     printDiagnostic(`read ${done} of ${formatCount(of, 'home')}`);
   };
-  const span = spanOf(options, parameters);
+  const span = await findSpan(options, parameters);
   const book = readMeterBook(options);
   const books = await collectBooks(client, { parameters, span, book, onProgress });
   // The chain forgets only households that are invoiced.

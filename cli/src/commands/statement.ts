@@ -26,13 +26,13 @@ import { printDiagnostic, printJson, printLine } from '../../../platform/src/pri
 import {
   type LanguageOption,
   languageOf,
-  spanOf,
   type SpanOptions,
 } from '../../../operator/src/connection/spanOptions.js';
 import { formOf, writeStatement } from '../../../operator/src/files/statementFile.js';
 import { printStatementBalance } from '../printing/statementBalance.js';
 import { withAccount } from '../options/account.js';
 import { withSpan } from '../options/billing.js';
+import { findSpan } from '../billing/span.js';
 import { openNamedAccount } from '../accounts/resolve.js';
 
 interface StatementOptions extends PageOptions, SpanOptions, LanguageOption {
@@ -74,7 +74,7 @@ async function statement(given: string | undefined, options: StatementOptions): 
   const language = languageOf(options);
   const account = await openNamedAccount(given, options);
   const { client, parameters, page } = account;
-  const span = spanOf(options, parameters);
+  const span = await findSpan(options, parameters);
   const home = given === undefined && options.key === undefined ? homeOf(options) : undefined;
   const name = home && readSettings(home).name;
   const wish = { account: page.account, name, span, withNeighbours: options.neighbours };

@@ -10,7 +10,7 @@ export const withSpan = (command: Command): Command =>
     .option('--to <day>', 'last day; default: today')
     .option(
       '--zone <zone>',
-      "time zone of the days, such as Europe/Berlin; default: this machine's zone",
+      "time zone, such as Europe/Berlin; default: the register's, or else this machine's",
     );
 
 export const withBooks = (command: Command): Command =>

@@ -67,6 +67,10 @@ export function readCommunity(register: Register): Community {
   };
 }
 
+/** Undefined until the operator has stated it. */
+export const findStatedZone = (register: Register): string | undefined =>
+  findSettings(register)?.zone ?? register.readMeta(META)?.zone;
+
 /** In the community's time zone, as days since 1970-01-01. */
 export const findToday = (register: Register): number =>
   findLocalDay(readCommunity(register).zone, register.now());

@@ -12,7 +12,7 @@ export interface SpanOptions {
   readonly day?: string;
   readonly from?: string;
   readonly to?: string;
-  readonly zone?: string;
+  readonly zone?: string | undefined;
 }
 
 export interface LanguageOption {
