@@ -5,14 +5,13 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { createVote } from '../../../community/src/console/votes.js';
 import { confirmed } from '../../../platform/src/askLine.js';
 import { openNode } from '../governance/proposal.js';
-import type { SubmitOptions } from '../../../operator/src/signing/submit.js';
+import { checkRunning, type SwapOptions } from '../neighbours/replace.js';
 import { withSubmit } from '../options/signing.js';
 import { printChange } from '../printing/proposal.js';
 import { submitAndPrint } from '../printing/submit.js';
 
-interface ApproveOptions extends SubmitOptions {
+interface ApproveOptions extends SwapOptions {
   readonly against?: boolean;
-  readonly yes?: boolean;
 }
 
 const HELP = `
@@ -29,6 +28,7 @@ export function register(program: Command): void {
     .argument('<id>', 'id of the proposal; its first digits are enough')
     .option('--against', 'vote against the proposal')
     .option('--yes', 'do not ask for confirmation')
+    .option('--unchecked', 'do not check that a second or third validator is running')
     .addHelpText('after', HELP)
     .action(approve);
 }
@@ -37,6 +37,10 @@ async function approve(id: string, options: ApproveOptions): Promise<void> {
   const actor = await openNode(options);
   const isFor = options.against !== true;
   const { change, tx } = await createVote(actor, id, isFor);
+  // With fewer than three others, no block is final without the new validator.
+  const isNeeded = change.kind === 'join' && change.votes.length + change.silent.length < 3;
+  if (isFor && isNeeded && options.unchecked !== true)
+    await checkRunning(actor, { account: change.proposer.account, name: 'the applicant' });
   if (options.yes !== true) {
     printChange(change);
     const word = isFor ? 'approve this proposal' : 'vote against this proposal';

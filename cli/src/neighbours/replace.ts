@@ -14,7 +14,10 @@ export interface SwapOptions extends SubmitOptions {
 }
 
 /** A new validator counts towards the quorum at once, so it must be running. Throws NOT_READY. */
-export async function checkRunning({ client }: Actor, machine: NamedMachine): Promise<void> {
+export async function checkRunning(
+  { client }: Actor,
+  machine: Omit<NamedMachine, 'label'>,
+): Promise<void> {
   const { publicKey } = await client.call('account_get', { account: machine.account });
   const tip = BigInt((await client.call('node_status', {})).height.final);
   for (const end = performance.now() + READY_WITHIN_MS; ; await pause(POLL_MS)) {
@@ -25,7 +28,7 @@ export async function checkRunning({ client }: Actor, machine: NamedMachine): Pr
     throw new ProtocolError(
       'NOT_READY',
       `${machine.name} is ${peer ? 'still catching up' : 'not connected to this node'}. Nothing ` +
-        'was proposed: try again later, or give --unchecked if you know that it is up to date',
+        'was sent: try again later, or give --unchecked if you know that it is up to date',
     );
   }
 }
