@@ -81,7 +81,7 @@ test('a silent meter is ended only with both registers', async (t) => {
   await desk.does('centre', ...end, '--import', '7', '--export', '0');
 });
 
-test('a transaction that the node cannot confirm fails, and its repeat books it once', async (t) => {
+test('an unconfirmed transaction fails, and its repeat books it once', async (t) => {
   const desk = await open(t);
   const { view, idOf } = desk.node;
   const submit = view.submitTx;

@@ -12,7 +12,7 @@ import {
   printTable,
   ReportedFailure,
 } from '../../../platform/src/print.js';
-import type { ConsoleMethods } from '../../../sdk/src/consoleMethods.generated.js';
+import type { ResultOf } from '../../../community/src/console/routeTable.js';
 import type { ConsoleOptions } from '../console/callMethod.js';
 import { withNode } from '../options/node.js';
 
@@ -33,16 +33,14 @@ Examples:
 /** It loads the whole billing application. */
 const loadConsole = () => import('../console/callMethod.js');
 
-type Result<Name extends keyof ConsoleMethods> = ConsoleMethods[Name]['result'];
-
 /** The methods whose result can say that some of their work was not done. */
 const IS_INCOMPLETE: Readonly<Record<string, (result: never) => boolean>> = {
   tx_submit: ({ status }: { status: string }) => status !== 'accepted',
-  data_import: (files: Result<'data_import'>) =>
+  data_import: (files: ResultOf<'data_import'>) =>
     files.some(({ isRefused, questions }) => isRefused || questions.length > 0),
-  bank_import: ({ counts }: Result<'bank_import'>) =>
+  bank_import: ({ counts }: ResultOf<'bank_import'>) =>
     counts.otherAccount + counts.otherCurrency + counts.unclear > 0,
-  mail_send: ({ failed, uncertain, left }: Result<'mail_send'>) => failed + uncertain + left > 0,
+  mail_send: ({ failed, uncertain, left }: ResultOf<'mail_send'>) => failed + uncertain + left > 0,
 };
 
 interface RpcCommandOptions extends ConsoleOptions {
