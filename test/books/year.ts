@@ -263,7 +263,8 @@ async function end(books: Books, random: Random): Promise<void> {
   if ((await books.site.call('retention_get', {})).firstDay) count('years with expired blocks');
   if (!(books instanceof PrepaidBooks)) return;
   await books.checkPoints(random);
-  await books.site.call('members_endMeter', { id: books.members[0]?.id ?? 0 });
+  const id = books.members[0]?.id ?? 0;
+  await books.site.call('members_endMeter', { id, ...books.grid.readDisplay(id) });
 }
 
 export interface Failure {
