@@ -6,7 +6,9 @@ import { type TestContext, test } from 'node:test';
 import * as fc from 'fast-check';
 import type { IntervalFile, Quality } from '../../formats/src/intervals/series.js';
 import { locateRegister } from '../../community/src/register/database.js';
-import { Calendar, storeLiveValues } from '../../community/src/importing/delivery.js';
+import { Calendar, packSeries } from '../../community/src/importing/delivery.js';
+import { LIVE_SOURCE, NO_VERSION, saveDelivery } from '../../community/src/register/values.js';
+import { explain } from '../../messages/src/explanation.js';
 import { importFile } from '../../community/src/importing/importFile.js';
 import { addMember } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
@@ -113,9 +115,19 @@ test('the value in force does not depend on the order of arrival', async (t) => 
     };
     return () => importFile(register, file, options);
   };
+  const storeLive = (microKwh: bigint): void => {
+    const values = [{ ...value, microKwh, quality: 'provisional' as const }];
+    const { days } = packSeries(new Calendar(SETTINGS), values, explain('errors.jobs.done'));
+    for (const [day, data] of days)
+      saveDelivery(
+        register,
+        { ...POINT, quantity: 'metered', day },
+        { source: LIVE_SOURCE, versionMs: NO_VERSION, data },
+      );
+  };
   // From the lowest precedence to the highest.
   const ranked = [
-    [9n, () => storeLiveValues(register, POINT, [{ ...value, microKwh: 9n }])],
+    [9n, () => storeLive(9n)],
     [8n, createImport(undefined, 'provisional', 8n)],
     [7n, createImport(undefined, 'measured', 7n)],
     [6n, createImport(1000, 'measured', 6n)],

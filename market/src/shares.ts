@@ -1,7 +1,7 @@
 // Dividing an amount, by the two rules there are (settlement 3.6): cumulative floors for scaled
 // rewards and shares of penalties, largest remainder for everything called pro rata. Callers pass
 // weights in canonical order; ties then go to the earlier one.
-import { money, type Money, sumOf } from '../../core/src/amount.js';
+import { sumOf } from '../../core/src/amount.js';
 import { assert } from '../../core/src/assert.js';
 
 /** Part of `amount` that falls to the first weights, which sum to `soFar` of `total`. */
@@ -24,13 +24,6 @@ export function cumulativeShares(amount: bigint, weights: readonly bigint[]): re
     given = upTo;
     return share;
   });
-}
-
-/** Rewards in account order, scaled to the pool where it does not reach (settlement 3.3). */
-export function scaleRewards(rewards: readonly Money[], pool: Money): readonly Money[] {
-  assert(pool >= 0n, 'the pool is never negative');
-  if (sumOf(rewards) <= pool) return rewards;
-  return cumulativeShares(pool, rewards).map(money);
 }
 
 /** `amount` by weight: floors, and the units left over to the largest remainders. */

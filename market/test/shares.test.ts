@@ -4,20 +4,15 @@ import { test } from 'node:test';
 import * as fc from 'fast-check';
 import type { Money } from '../../core/src/amount.js';
 import { assertProperty } from '../../test/property.js';
-import { cumulativeShares, largestRemainder, scaleRewards } from '../src/shares.js';
+import { cumulativeShares, largestRemainder } from '../src/shares.js';
 
-const money = (...values: number[]): Money[] => values.map((value) => BigInt(value) as Money);
 const sum = (values: readonly bigint[]): bigint => values.reduce((a, b) => a + b, 0n);
 const weights = fc.array(fc.bigInt({ min: 0n, max: 10n ** 15n }), { maxLength: 30, size: 'max' });
 const anAmount = fc.bigInt({ min: 0n, max: 10n ** 15n });
 
-test('rewards are paid in full where the pool reaches', () => {
-  assert.deepEqual(scaleRewards(money(3, 4), 7n as Money), [3n, 4n]);
-});
-
 test('cumulative floors: 3 x 1 from 2 gives 0, 1, 1', () => {
-  assert.deepEqual(scaleRewards(money(1, 1, 1), 2n as Money), [0n, 1n, 1n]);
-  assert.deepEqual(scaleRewards(money(5, 5), 0n as Money), [0n, 0n]);
+  assert.deepEqual(cumulativeShares(2n, [1n, 1n, 1n]), [0n, 1n, 1n]);
+  assert.deepEqual(cumulativeShares(0n, [5n, 5n]), [0n, 0n]);
   assert.deepEqual(cumulativeShares(9n, [0n, 0n]), [0n, 0n]);
 });
 
@@ -25,7 +20,7 @@ test('scaled rewards never exceed the pool, nor any reward itself', async () => 
   await assertProperty(
     fc.property(weights, anAmount, (values, pool) => {
       const rewards = values as Money[];
-      const paid = scaleRewards(rewards, pool as Money);
+      const paid = cumulativeShares(pool < sum(rewards) ? pool : sum(rewards), rewards);
       assert.ok(sum(paid) <= pool);
       assert.equal(sum(paid), sum(rewards) <= pool ? sum(rewards) : pool);
       paid.forEach((share, i) => {

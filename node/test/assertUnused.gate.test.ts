@@ -14,7 +14,7 @@ import type { NodeParts } from '../src/parts.js';
 import { assertKeyUnused } from '../src/signer/assertUnused.js';
 import { BlockCache } from '../src/engine/blocks.js';
 import { Listener, resumeOf } from '../src/engine/listen.js';
-import { MemoryDevice } from '../src/signer/device.js';
+import { MemoryDevice } from './memoryDevice.js';
 import { SignState } from '../src/signer/signState.js';
 import { createSigner, LOCK_FILE, openSigner, SIGN_STATE_FILE } from '../src/signer/signer.js';
 import { person } from '../../state/test/harness.js';

@@ -8,7 +8,7 @@ import { sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { PRECOMMIT } from '../../core/src/vote.js';
 import { nodeBackend } from '../../platform/src/crypto/backend.js';
 import { KeyUse } from '../src/engine/keyUse.js';
-import { MemoryDevice } from '../src/signer/device.js';
+import { MemoryDevice } from './memoryDevice.js';
 import { createSigner, type Signer } from '../src/signer/signer.js';
 import { quietLog } from './cluster.js';
 

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { utf8ToBytes } from '../../core/src/bytes.js';
 import { nodeBackend } from '../../platform/src/crypto/backend.js';
-import { MemoryDevice } from '../src/signer/device.js';
+import { MemoryDevice } from './memoryDevice.js';
 import { SETTLED_HEIGHTS, type Signed, TOLD_HEIGHTS } from '../src/signer/keyWatch.js';
 import { createSigner, type Signer } from '../src/signer/signer.js';
 import { SignState } from '../src/signer/signState.js';

@@ -5,7 +5,7 @@ import { u32be } from '../../core/src/bytes.js';
 import { sha256 } from '../../core/src/hash.js';
 import { NIL, PRECOMMIT, PREVOTE, voteBytes } from '../../core/src/vote.js';
 import { nodeBackend } from '../../platform/src/crypto/backend.js';
-import { MemoryDevice } from '../src/signer/device.js';
+import { MemoryDevice } from './memoryDevice.js';
 import { createSigner, type Signer, type SignPlace } from '../src/signer/signer.js';
 import { SignState } from '../src/signer/signState.js';
 

@@ -11,7 +11,7 @@ import { type Hash, sha256, ZERO_HASH } from '../../core/src/hash.js';
 import { MAX_ENCODED_BLOCK_BYTES } from '../../core/src/limits.js';
 import { assertProperty } from '../../test/property.js';
 import { nodeBackend } from '../../platform/src/crypto/backend.js';
-import { MemoryDevice } from '../src/signer/device.js';
+import { MemoryDevice } from './memoryDevice.js';
 import { LockFile, type LockRecord } from '../src/signer/lockFile.js';
 import { createSigner, LOCK_FILE, openSigner, SIGN_STATE_FILE } from '../src/signer/signer.js';
 import { SIGN_STEPS, SignState, type SignEntry } from '../src/signer/signState.js';

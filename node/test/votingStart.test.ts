@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { person } from '../../state/test/harness.js';
 import { VotingStart } from '../src/engine/votingStart.js';
-import { MemoryDevice } from '../src/signer/device.js';
+import { MemoryDevice } from './memoryDevice.js';
 import { createSigner } from '../src/signer/signer.js';
 import { nodeBackend } from '../../platform/src/crypto/backend.js';
 import { Cluster, quietLog, timers } from './cluster.js';

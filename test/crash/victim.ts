@@ -9,7 +9,7 @@ import { fromHex, toHex } from '../../core/src/bytes.js';
 import { ProtocolError } from '../../core/src/errors.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { nodePaths } from '../../lab/src/network/files.js';
-import { MemoryDevice } from '../../node/src/signer/device.js';
+import { MemoryDevice } from '../../node/test/memoryDevice.js';
 import { SignState } from '../../node/src/signer/signState.js';
 import { STORE_DIR } from '../../node/src/store/storeDir.js';
 import { withStore } from '../../node/src/store/stopped.js';

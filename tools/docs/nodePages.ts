@@ -11,7 +11,7 @@ import {
   schemaOf,
   wordsOf,
 } from '../../rpc/src/methods/openrpc.js';
-import { EVENT_FORMS } from '../../rpc/src/methods/eventForms.js';
+import { EVENT_FORMS } from './eventForms.js';
 import { myEvent } from '../../client/src/my/programMethods.js';
 import { HOME_METHODS, NODE_METHODS } from '../../home/src/serve/household.js';
 import { TABLES } from '../../state/src/schema.js';

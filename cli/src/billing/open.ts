@@ -12,20 +12,16 @@ import { fetchHistory } from '../../../community/src/register/history.js';
 import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
 import { findSpan } from './span.js';
 import { formatCount } from '../../../core/src/plural.js';
+import { createProgressPrinter } from '../printing/progress.js';
 
 export interface BooksOptions extends NodeOptions, SpanOptions, JsonOption {}
-
-const PROGRESS_MS = 2000;
 
 export async function openBooks(options: BooksOptions) {
   const client = openClient(options);
   const parameters = await client.call('chain_parameters', {});
-  let toldMs = Date.now();
-  const onProgress = (done: number, of: number): void => {
-    if (Date.now() - toldMs < PROGRESS_MS) return;
-    toldMs = Date.now();
-    printDiagnostic(`read ${done} of ${formatCount(of, 'home')}`);
-  };
+  const report = createProgressPrinter();
+  const onProgress = (done: number, of: number): void =>
+    report(`read ${done} of ${formatCount(of, 'home')}`);
   const span = await findSpan(options, parameters);
   const book = readMeterBook(options);
   const books = await collectBooks(client, { parameters, span, book, onProgress });

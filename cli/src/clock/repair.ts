@@ -6,20 +6,14 @@ import type { Annulment } from '../../../core/src/annulment.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { loadOptions } from '../../../node/src/config.js';
 import { previewRepair, type Repaired, repairChain } from '../../../node/src/repair/repair.js';
-import {
-  type JsonOption,
-  printDiagnostic,
-  printJson,
-  printLine,
-} from '../../../platform/src/print.js';
+import { type JsonOption, printJson, printLine } from '../../../platform/src/print.js';
 import { describeStart } from '../../../operator/src/startAdvice.js';
+import { createProgressPrinter } from '../printing/progress.js';
 
 export interface RepairOptions extends JsonOption {
   readonly today?: string;
   readonly blocks?: string;
 }
-
-const PROGRESS_MS = 5000;
 const MAX_LISTED = 20;
 
 const formatCode = ({ firstHeight, lastHeight, timeMs }: Annulment): string =>
@@ -30,15 +24,6 @@ function parseCode(code: string): Annulment {
   if (first === undefined || last === undefined || time === undefined)
     throw new ProtocolError('USAGE', "--blocks: copy the code that the centre's repair printed");
   return { firstHeight: BigInt(first), lastHeight: BigInt(last), timeMs: BigInt(time) };
-}
-
-function createProgress(): (done: number, total: number) => void {
-  let printedMs = performance.now();
-  return (done, total) => {
-    if (performance.now() - printedMs < PROGRESS_MS) return;
-    printedMs = performance.now();
-    printDiagnostic(`Executing the blocks again: ${done} of ${total}`);
-  };
 }
 
 function printRepaired({ annulment, transactions, oldFolder }: Repaired, config: string): void {
@@ -81,7 +66,9 @@ export async function runRepair(config: string, options: RepairOptions): Promise
   // With a clock that is behind, good blocks would seem to be in the future.
   if (today !== undefined) checkToday(today, Date.now());
   const annulment = blocks === undefined ? undefined : parseCode(blocks);
-  const onProgress = createProgress();
+  const report = createProgressPrinter();
+  const onProgress = (done: number, total: number): void =>
+    report(`Executing the blocks again: ${done} of ${total}`);
   const repaired = await repairChain(loadOptions(config), { annulment, onProgress });
   if (today !== undefined) confirmDate(config, today, Date.now());
   if (options.json === true)

@@ -1,9 +1,10 @@
 // `busbar export`: writes a community's history as Parquet files.
 import { type Command, Option } from 'commander';
 import { addressOf, connectTo, type NodeOptions } from '../../../operator/src/connection/client.js';
-import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
+import { printJson, printLine } from '../../../platform/src/print.js';
 import { withNode } from '../options/node.js';
 import { formatCount } from '../../../core/src/plural.js';
+import { createProgressPrinter } from '../printing/progress.js';
 
 interface ExportFlags extends NodeOptions {
   readonly parquet: string;
@@ -11,8 +12,6 @@ interface ExportFlags extends NodeOptions {
   readonly fromHeight?: string;
   readonly json?: boolean;
 }
-
-const PROGRESS_MS = 2000;
 const HELP = `
 The files are partitioned by month. Run the command again to add what is new.
 
@@ -32,15 +31,13 @@ export function register(program: Command): void {
 
 async function runExport(flags: ExportFlags): Promise<void> {
   const { exportParquet } = await import('../../../operator/src/export/exportParquet.js');
-  let printedAt = performance.now();
+  const report = createProgressPrinter();
   const result = await exportParquet(connectTo(addressOf(flags)), {
     dir: flags.parquet,
     zone: flags.zone,
     fromHeight: flags.fromHeight,
     onProgress({ height, tip, rows }) {
-      if (performance.now() - printedAt < PROGRESS_MS || height >= tip) return;
-      printedAt = performance.now();
-      printDiagnostic(`block ${height} of ${tip}, ${formatCount(rows, 'row')}`);
+      if (height < tip) report(`block ${height} of ${tip}, ${formatCount(rows, 'row')}`);
     },
   });
   if (flags.json === true) return printJson(result);

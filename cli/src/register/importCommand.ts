@@ -32,6 +32,7 @@ import { importAsking, needsMapping } from './importDialog.js';
 import { printTotals } from './importPreview.js';
 import { runUpkeep, UPKEEP_OPTIONS, type UpkeepOptions } from './importUpkeep.js';
 import { formatCount } from '../../../core/src/plural.js';
+import { createProgressPrinter } from '../printing/progress.js';
 
 export interface ImportCommandOptions extends ImportOptions, UpkeepOptions {
   readonly dir: string;
@@ -42,8 +43,6 @@ export interface ImportCommandOptions extends ImportOptions, UpkeepOptions {
   /** The name of a saved profile, the id of a shipped one, or a file. */
   readonly profile?: string;
 }
-
-const PROGRESS_MS = 2000;
 const COUNTS = ['new', 'replaced', 'unchanged', 'outdated'] as const;
 
 function printReport(report: ImportReport): void {
@@ -131,16 +130,6 @@ function showReport(
   for (const { code, message } of refused) printDiagnostic(`not imported: ${code}: ${message}`);
 }
 
-function addProgress(options: ImportOptions): ImportOptions {
-  let toldMs = Date.now();
-  const onProgress = (text: string): void => {
-    if (Date.now() - toldMs < PROGRESS_MS) return;
-    toldMs = Date.now();
-    printDiagnostic(text);
-  };
-  return { ...options, onProgress };
-}
-
 async function watch(register: Register, folder: string, options: ImportCommandOptions) {
   readSettings(register);
   const watcher = new FolderWatcher(folder);
@@ -151,7 +140,10 @@ async function watch(register: Register, folder: string, options: ImportCommandO
   const { signal } = stop;
   while (await sleep(options.every * 1000, true, { signal }).catch(() => false)) {
     try {
-      const report = await watcher.poll(register, addProgress(options));
+      const report = await watcher.poll(register, {
+        ...options,
+        onProgress: createProgressPrinter(),
+      });
       if (report !== undefined) {
         showReport(register, report, options);
         prepareConsole(register);
@@ -173,7 +165,11 @@ async function importOnce(
   paths: readonly string[],
   given: ImportCommandOptions,
 ) {
-  const options = { ...given, ...addProgress(given), accept: given.yes ? ACCEPTABLE_KINDS : [] };
+  const options = {
+    ...given,
+    onProgress: createProgressPrinter(),
+    accept: given.yes ? ACCEPTABLE_KINDS : [],
+  };
   const importer = new Importer(register, paths, options);
   const dialog = { register, importer, options };
   for (const file of importer.listFiles())

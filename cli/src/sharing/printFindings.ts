@@ -1,12 +1,6 @@
 // What `busbar sharing` and `busbar audit` print: progress, findings and JSON.
 import { printFixed } from '../../../core/src/decimal.js';
-import {
-  type JsonOption,
-  printDiagnostic,
-  printJson,
-  printLine,
-  printTable,
-} from '../../../platform/src/print.js';
+import { type JsonOption, printJson, printLine, printTable } from '../../../platform/src/print.js';
 import { MAX_NAMED_FINDINGS } from '../../../community/src/sharing/close.js';
 import {
   describeFinding,
@@ -15,17 +9,11 @@ import {
 } from '../../../community/src/sharing/days.js';
 import type { FindingKind } from '../../../community/src/invoices/rehearsal.js';
 import type { ShareDifference } from '../../../community/src/invoices/rehearsal.js';
+import { createProgressPrinter } from '../printing/progress.js';
 
-const PROGRESS_MS = 2000;
-
-/** Says nothing during short work. */
 export function createProgress(): OnProgress {
-  let toldMs = Date.now();
-  return (step, done, total) => {
-    if (Date.now() - toldMs < PROGRESS_MS) return;
-    toldMs = Date.now();
-    printDiagnostic(`${step}: ${done} of ${total}`);
-  };
+  const report = createProgressPrinter();
+  return (step, done, total) => report(`${step}: ${done} of ${total}`);
 }
 
 /** In JSON, amounts are whole numbers in quotes, and what is absent is null. */

@@ -3,7 +3,7 @@
 import { sumOf } from '../../../core/src/amount.js';
 import { listOpenLedgerItems, type OpenLedgerItem } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
-import { groupBy, groupByMember } from '../register/byMember.js';
+import { groupByMember } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import type { Entry } from './entries.js';
 import { findOrderById, listReturnable } from './matchOrders.js';
@@ -85,7 +85,7 @@ type Debtor = Pick<Item, 'member' | 'day'>;
 function indexDebtors(register: Register): Map<bigint, Set<Debtor>> {
   const byMember = groupByMember(listOpenLedgerItems(register));
   const dues = [...byMember.values()].flatMap(listDues);
-  const byAmount = [...groupBy(dues, sumOpen)];
+  const byAmount = [...Map.groupBy(dues, sumOpen)];
   return new Map(
     byAmount.map(([cents, all]) => [cents, new Set(all.flatMap((due) => due.at(-1) ?? []))]),
   );

@@ -1,6 +1,5 @@
 // Finds the names of members and of their accounts' holders in what a bank reports.
 import { toSepaText, transliterate } from '../../../formats/src/bank/sepaText.js';
-import { groupBy } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 
 /** In capitals, and spelt as banks spell them. */
@@ -17,7 +16,7 @@ function indexNames(register: Register): Map<string | undefined, Name[]> {
     'SELECT id AS member, name FROM members UNION SELECT member, name FROM mandate_holders';
   const rows = register.all<{ member: number; name: string }>(sql);
   const names = rows.map(({ member, name }) => ({ member, words: splitWords(name) }));
-  return groupBy(names, ({ words }) => words.at(-1));
+  return Map.groupBy(names, ({ words }) => words.at(-1));
 }
 
 const isPartOf = (short: Name, long: Name): boolean =>

@@ -4,7 +4,6 @@ import { createReference, findReferences } from '../../../formats/src/bank/refer
 import { IS_RELEASED } from '../invoices/held.js';
 import { findItem, selectOpenCents } from '../ledger/balances.js';
 import type { Item } from '../ledger/entries.js';
-import { groupBy } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import type { Entry } from './entries.js';
 import { omitDescription } from './orderText.js';
@@ -98,9 +97,9 @@ export function createNumberFinder(
     register.all<Numbered>(`SELECT item, label FROM ledger_items WHERE ${where}`, ...values);
 
   function listExact(text: string, isExplained: boolean): Numbered[] {
-    const runs = groupBy(listRuns(text.replace(AMOUNTS, ' ')), (parts) => parts.join(''));
+    const runs = Map.groupBy(listRuns(text.replace(AMOUNTS, ' ')), (parts) => parts.join(''));
     const said = [...runs.keys()].filter(({ length }) => length >= MIN_NUMBER_CHARS);
-    byLabel ??= groupBy(select("kind = 'opening'"), ({ label }) => splitNumber(label).join(''));
+    byLabel ??= Map.groupBy(select("kind = 'opening'"), ({ label }) => splitNumber(label).join(''));
     return [
       ...select("replace(item, '-', '') IN (SELECT value FROM json_each(?))", JSON.stringify(said)),
       ...said.flatMap((dense) => byLabel?.get(dense) ?? []),

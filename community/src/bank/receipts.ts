@@ -2,7 +2,6 @@
 // or that disagrees, leaves the entry to the operator (docs/operators/bank.md).
 import { memberAccount } from '../ledger/accounts.js';
 import type { OpenLedgerItem } from '../ledger/balances.js';
-import { groupBy } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
 import { bookTopup, payItems, postAssignment } from './assignments.js';
@@ -69,7 +68,7 @@ const MAX_COMBINATIONS = 200;
 function listShares(member: Candidate, isWhole: boolean): Share[] {
   const { quotedOpen, open } = member;
   const dues = quotedOpen.length > 0 ? [quotedOpen, open] : listDues(open).reverse();
-  const byAmount = groupBy(isWhole ? dues.slice(0, 1) : dues, sumOpen);
+  const byAmount = Map.groupBy(isWhole ? dues.slice(0, 1) : dues, sumOpen);
   byAmount.delete(0n);
   return [...byAmount.values()].map(([items = []]) => [member, items]);
 }

@@ -2,7 +2,7 @@
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import { absCents, haveSameSign } from '../../../formats/src/bank/cents.js';
 import { listOpenLedgerItems, type OpenLedgerItem } from '../ledger/balances.js';
-import { groupBy, groupByMember } from '../register/byMember.js';
+import { groupByMember } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import { listMembers, type Member } from '../register/members.js';
 import { createRepeatTest } from './agreement.js';
@@ -143,7 +143,7 @@ function isSafe(
 
 /** Puts each member's best target first, and of those the ones that have the entry's amount. */
 function leadWithEachMember({ cents }: Entry, ranked: readonly Candidate[]): Candidate[] {
-  const leading = [...groupBy(ranked, ({ member }) => member).values()].flatMap(
+  const leading = [...Map.groupBy(ranked, ({ member }) => member).values()].flatMap(
     ([best]) => best ?? [],
   );
   return [...new Set([...leading.filter((one) => one.cents === cents), ...leading, ...ranked])];

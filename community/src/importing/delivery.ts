@@ -5,20 +5,10 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { createLocalDay } from '../../../bills/src/sharing/calendar.js';
 import type { IntervalValue } from '../../../formats/src/intervals/series.js';
-import type { Register } from '../register/database.js';
 import { MAX_INTERVAL_MICRO_KWH, MAX_SPREAD_MS } from '../register/limits.js';
-import { coversDay, listHolders, type PointName } from '../register/points.js';
 import type { SourceReading } from '../register/sources.js';
-import { readFirstKeptDay, readSettings, type Settings } from '../register/settings.js';
-import {
-  LIVE_SOURCE,
-  listDeliveries,
-  NO_VERSION,
-  QUALITIES,
-  readQuality,
-  SLOT_BYTES,
-  saveDelivery,
-} from '../register/values.js';
+import type { Settings } from '../register/settings.js';
+import { QUALITIES, readQuality, SLOT_BYTES } from '../register/values.js';
 
 export const findDayEnd = ({ startMs, clockMinutes, intervalMs }: LocalDay): number =>
   startMs + clockMinutes.length * intervalMs;
@@ -175,33 +165,4 @@ export function fillGaps(data: Uint8Array, earlier: Uint8Array): void {
   for (let at = 0; at < data.length; at += SLOT_BYTES)
     if (readQuality(data, at / SLOT_BYTES) === 0)
       data.set(earlier.subarray(at, at + SLOT_BYTES), at);
-}
-
-/**
- * Stores a live meter's energy per interval, sorted by start. It is provisional, replaces earlier
- * live values, and yields to any file. Returns the number of days stored; days on which no member
- * holds the point are dropped.
- */
-export function storeLiveValues(
-  register: Register,
-  point: PointName,
-  values: readonly Omit<IntervalValue, 'quality'>[],
-): number {
-  return register.transact(() => {
-    const provisional = values.map((value) => ({ ...value, quality: 'provisional' as const }));
-    const subject = explain('errors.register.liveMeter');
-    const { days } = packSeries(new Calendar(readSettings(register)), provisional, subject);
-    const holders = listHolders(register, point.id).filter((p) => p.direction === point.direction);
-    const firstKeptDay = readFirstKeptDay(register);
-    const held = [...days].filter(
-      ([day]) => day >= firstKeptDay && holders.some((holder) => coversDay(holder, day)),
-    );
-    for (const [day, data] of held) {
-      const series = { ...point, quantity: 'metered', day } as const;
-      const earlier = listDeliveries(register, series).find((one) => one.source === LIVE_SOURCE);
-      if (earlier !== undefined) fillGaps(data, earlier.data);
-      saveDelivery(register, series, { source: LIVE_SOURCE, versionMs: NO_VERSION, data });
-    }
-    return held.length;
-  });
 }

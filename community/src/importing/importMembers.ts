@@ -4,7 +4,6 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
-import { groupBy } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import { listEditedHolds, planHoldEdit } from '../register/editHolds.js';
 import { MAX_NAMESAKES } from '../register/limits.js';
@@ -183,8 +182,8 @@ function planPoints(
   member: number,
   notes: Explanation[],
 ): PointPlan[] {
-  const held = groupBy(listMemberPoints(register, member), identifyPoint);
-  const rows = groupBy(person.points, identifyPoint);
+  const held = Map.groupBy(listMemberPoints(register, member), identifyPoint);
+  const rows = Map.groupBy(person.points, identifyPoint);
   const pending = listPendingPoints(register, member);
   return person.points.flatMap((row): PointPlan[] => {
     const { line, ...listed } = row;
@@ -276,7 +275,7 @@ export function mergeMembers(
   const existing = listMembers(register);
   const byNumber = new Map(existing.map((member) => [member.number, member]));
   const unlisted = existing.filter(({ number }) => !numbers.has(number));
-  const byName = groupBy(unlisted, ({ name }) => normaliseName(name));
+  const byName = Map.groupBy(unlisted, ({ name }) => normaliseName(name));
   const plans: PointPlan[] = [];
   const questions: Explanation[] = [];
   const notes = [...list.notes];

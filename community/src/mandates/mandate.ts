@@ -2,7 +2,6 @@
 // (docs/operators/bank.md).
 import { DAY_MS } from '../../../core/src/time.js';
 import { formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
-import { groupBy } from '../register/byMember.js';
 import { type Community, findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember, type Member } from '../register/members.js';
@@ -187,7 +186,7 @@ const MAX_SINGLE_READS = 40;
 
 function openAllRecords(register: Register): (payee: Payee) => Records {
   const groupEvents = (field: 'member' | 'iban', where: string) =>
-    groupBy(
+    Map.groupBy(
       register.all<StoredEvent>(`SELECT * FROM mandate_events WHERE ${where}`),
       (row) => row[field],
     );

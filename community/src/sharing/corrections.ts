@@ -13,7 +13,6 @@ import type {
 } from '../../../market/src/sharing/model.js';
 import type { PointSpan } from '../../../bills/src/sharing/bill.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
-import { groupBy } from '../register/byMember.js';
 import type { Register } from '../register/database.js';
 import {
   coversDay,
@@ -92,7 +91,7 @@ interface Holding extends Pick<TouchedDay, 'day' | 'isUnbilled' | 'before'> {
 export function createHoldLookUp(
   points: readonly Point[],
 ): (point: PointName, day: number) => 'held' | 'left' | 'deleted' {
-  const byName = groupBy(points, namePoint);
+  const byName = Map.groupBy(points, namePoint);
   return (point, day) => {
     const holds = byName.get(namePoint(point));
     if (holds === undefined) return 'deleted';

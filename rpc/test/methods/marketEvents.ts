@@ -1,6 +1,6 @@
 // Reads the prices in a node's events, and holds every event to the form that the reference gives.
 import assert from 'node:assert/strict';
-import { EVENT_FORMS } from '../../src/methods/eventForms.js';
+import { EVENT_FORMS } from '../../../tools/docs/eventForms.js';
 import { eventsOf } from '../../src/methods/events.js';
 import { schemaOf } from '../../src/methods/openrpc.js';
 import type { NodeView } from '../../src/methods/view.js';

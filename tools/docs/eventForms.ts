@@ -1,9 +1,17 @@
 // The topics of events_subscribe, and the form of each event's `data`. The reference prints them.
 import { z } from 'zod';
-import type { Topic } from '../protocol/events.js';
-import { headerFields } from './block.js';
-import { accountText, flag, hash, integer, list, marketId, text } from './forms.js';
-import { receiptLine } from './leaves/schemas.js';
+import type { Topic } from '../../rpc/src/protocol/events.js';
+import { headerFields } from '../../rpc/src/methods/block.js';
+import {
+  accountText,
+  flag,
+  hash,
+  integer,
+  list,
+  marketId,
+  text,
+} from '../../rpc/src/methods/forms.js';
+import { receiptLine } from '../../rpc/src/methods/leaves/schemas.js';
 
 const id = hash('id of the transaction or boundary step');
 const height = integer('block height');
