@@ -1,27 +1,22 @@
 // `busbar books`: the export against the balances of the chain, the grid's bill, and invoices
 // against sums by hand.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import Papa from 'papaparse';
 import { digitsOf } from '../../bills/src/statement/numbers.js';
 import { clientOf } from '../../rpc/test/methods/statements.js';
 import { amountsBy } from '../../core/src/totals.js';
-import { PERIOD } from '../../state/test/harness.js';
 import { collectBooks } from '../../community/src/prepaid/collect.js';
 import type { BooksJson } from '../../community/src/prepaid/export.js';
-import { invoiceOf } from '../../community/src/prepaid/invoice.js';
+import { computeLines, listTaxes } from '../../community/src/prepaid/invoice.js';
 import { reconcile } from '../../community/src/prepaid/reconcile.js';
-import { readTemplate } from '../../community/src/prepaid/template.js';
+import { listLineTerms } from '../../community/src/prepaid/terms.js';
 import * as books from '../src/commands/books.js';
-import * as members from '../src/commands/members.js';
 import { csvText } from '../../formats/src/files/csvOut.js';
-import { community, DAY, moveIn, NAMES, trade } from './community.js';
+import { community, DAY, NAMES, trade } from './community.js';
 
-const TEMPLATE = join('examples', 'books', 'invoice.toml');
-const DAYS_LATER_MS = 49n * 3_600_000n;
-const JANUARY = { feeDays: [...Array(31).keys()], vat: 'private' } as const;
+const LINES = listLineTerms({ vatPercent: '19', creditVatPercent: '19' }, 'en');
 const FINED = {
   modules: { penalty: true, credit: true, reward: true, wheelingOn: true },
   params: { wheeling: { c1: '0.01' } },
@@ -100,35 +95,26 @@ test('the bill of the grid company agrees within its rounding, or is named', asy
 
 test('an invoice adds up as printed, with taxes inside and on top', () => {
   const figures = { boughtWh: 120_000n, importWh: 180_000n, boughtMoney: 24_005_000n };
-  const more = { gridCharge: 18_000_000n, reward: 1_004_999n };
+  const more = { gridCharge: 18_000_000n, reward: 1_004_999n, soldMoney: 5_960_000n };
   const sum = { ...amountsBy(() => 0n), periods: 1n, ...figures, ...more };
-  const { lines, taxes, total, settled, due } = invoiceOf(
-    { ...JANUARY, sum },
-    readTemplate(TEMPLATE),
-    6,
-  );
+  const lines = computeLines({ vat: 'liable', sum }, LINES, 6);
   assert.deepEqual(
     lines.map(({ amount }) => amount),
-    [2401n, 1800n, -100n, 246n, 350n],
+    [2401n, 1800n, -596n, -100n],
   );
   // 42.01 x 19 / 119 and 5.96 x 19 / 100.
   assert.deepEqual(
-    taxes.map(({ base, amount }) => [base, amount]),
+    listTaxes(lines).map(({ base, amount }) => [base, amount]),
     [
       [4201n, 671n],
-      [596n, 113n],
+      [-596n, -113n],
     ],
   );
-  assert.deepEqual([total, settled, due], [4810n, 4101n, 709n]);
 });
 
 test('who paid neighbours for more than it used has no energy below 0 from the grid', () => {
   const sum = { ...amountsBy(() => 0n), periods: 1n, importWh: 6000n, boughtWh: 10_000n };
-  const { lines } = invoiceOf(
-    { ...JANUARY, sum: { ...sum, soldWh: 1000n } },
-    readTemplate(TEMPLATE),
-    6,
-  );
+  const lines = computeLines({ vat: 'private', sum: { ...sum, soldWh: 1000n } }, LINES, 6);
   assert.deepEqual(
     lines.filter(({ wh = 0n }) => wh < 0n),
     [],
@@ -151,70 +137,4 @@ test('no part of a name is a formula, at whichever mark a spreadsheet parts the 
       [],
     );
   }
-});
-
-test('invoices are written once, of days that are over, and names stay text', async (t) => {
-  const { node, run } = await community(t, [books]);
-  trade(run);
-  const [out, template] = [node.file('invoices'), node.file('invoice.toml')];
-  const sound = readFileSync(TEMPLATE, 'utf8');
-  const line = ['books', 'invoices', ...DAY, '--template', template, '--out', out];
-  const wrong: readonly (readonly [string, string, RegExp])[] = [
-    ['settled = "penalties"', 'settled = "fees"', /settled = "fees", not 2/],
-    ['"3.50"', '"3.50 EUR"', /line number 9 price: 3.50 EUR/],
-    ['{from}-{n}', '{from}', /number: must contain \{n\}/],
-    ['"Invoice"', 'Invoice', /line \d+/],
-  ];
-  for (const [right, typed, says] of wrong) {
-    writeFileSync(template, sound.replace(right, typed));
-    const { code, message } = await node.run([...line, '--dir', node.dir]);
-    assert.deepEqual([code, says.test(message)], ['FILE_FORMAT', true], message);
-  }
-  const saved = `\uFEFF${sound}"000000000002" = "Roof\\n<i>Lane</i> 3"\n"=Sun" = "Hill 1"\n`;
-  writeFileSync(template, saved.replaceAll('\n', '\r\n'));
-  assert.equal(await node.refused(...line), 'NOT_READY');
-  node.view.block(DAYS_LATER_MS);
-  assert.equal(await node.refused(...line), 'NOT_READY', 'no later period is settled');
-  run.deliver(DAYS_LATER_MS / PERIOD + 1n, {});
-  const { invoices } = (await node.json(...line, '--first', '7')) as {
-    readonly invoices: readonly Readonly<Record<'name' | 'number' | 'file' | 'due', string>>[];
-  };
-  assert.deepEqual(readdirSync(out).sort(), [...invoices.map(({ file }) => file), 'invoices.csv']);
-  assert.equal(invoices[0]?.number, '1970-01-01-0007');
-  const pageOf = (name?: string): string =>
-    readFileSync(join(out, invoices.find((one) => one.name === name)?.file ?? ''), 'utf8');
-  assert.match(pageOf(NAMES[1]), /Shade; &lt;b&gt;"x"/);
-  // The levy of 2.46 and one day's fee of 0.11, with 19 % on top.
-  assert.match(pageOf(NAMES[1]), /Still to pay<\/bdi>.*<td>3\.06</);
-  assert.match(pageOf('Roof'), /&lt;i&gt;Lane/);
-  assert.doesNotMatch(pageOf('=Sun'), /Hill 1/, 'a home can take any nickname');
-  assert.equal(await node.refused(...line), 'USAGE');
-});
-
-test('an invoice takes name and address from the member register', async (t) => {
-  const { node, run } = await community(t, [books, members]);
-  trade(run);
-  moveIn(run);
-  const details = ['name=Member 1', 'address=<b>Road\\nTown', `account=${node.idOf('heir')}`];
-  await node.json('members', 'edit', 'new', ...details);
-  const out = node.file('invoices');
-  await node.json('books', 'invoices', ...DAY, '--template', TEMPLATE, '--out', out);
-  const file = readdirSync(out).find((name) => name.endsWith('Member-1.html')) ?? '';
-  assert.match(readFileSync(join(out, file), 'utf8'), /Member 1.*<br>.*&lt;b&gt;Road.*<br>.*Town/);
-});
-
-test('the address of a meter is not on the invoices of two homes that had it', async (t) => {
-  const { node, run } = await community(t, [books]);
-  trade(run);
-  moveIn(run);
-  const [out, template] = [node.file('invoices'), node.file('invoice.toml')];
-  const line = ['books', 'invoices', ...DAY, '--template', template, '--out', out];
-  writeFileSync(template, `${readFileSync(TEMPLATE, 'utf8')}"000000000003" = "Coal"\n`);
-  const { message } = await node.run([...line, '--dir', node.dir]);
-  assert.match(
-    message,
-    /meter 000000000003 belonged to both bb1\w+ and bb1\w+: give their addresses by/,
-  );
-  writeFileSync(template, `"${node.idOf('heir')}" = "Heir"\n`, { flag: 'a' });
-  await node.json(...line);
 });

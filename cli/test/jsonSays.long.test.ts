@@ -103,7 +103,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['order adjust', 'order cancel', 'order reduce', 'order reveal'],
   ...['genesis new', 'keys assert-unused', 'invite', 'limits', 'verify'],
   ...['home alerts test', 'home join', 'home page', 'home payout', 'home phone', 'home recover'],
-  ...['books export', 'books grid', 'books invoices', 'meter compare', 'meter feeder'],
+  ...['books export', 'books grid', 'meter compare', 'meter feeder'],
   ...['home connect evcc', 'home plan', 'home signal', 'home status'],
   ...['import', 'members erase', 'audit', 'console'],
   ...['init', 'tariff', 'index', 'supplier', 'status', 'preview', 'close', 'bills'].map(

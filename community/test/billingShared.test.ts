@@ -34,7 +34,7 @@ import { findShared, stepsOf } from '../../web/src/views/trade/steps.js';
 import { collectBooks } from '../src/prepaid/collect.js';
 import { booksCsv, booksJson } from '../src/prepaid/export.js';
 import { compareBill } from '../src/prepaid/gridBill.js';
-import { invoiceOf } from '../src/prepaid/invoice.js';
+import { computeLines } from '../src/prepaid/invoice.js';
 import { listNettedMarkets } from '../src/prepaid/netting.js';
 import { reconcile } from '../src/prepaid/reconcile.js';
 import { exportParquet } from '../../operator/src/export/exportParquet.js';
@@ -186,8 +186,8 @@ test('the books, the bill of the grid and invoices count resold energy once', as
   const [drawn, fed] = compareBill(books.members, {}, { ppm: 0n, cent: 0n });
   assert.deepEqual([drawn?.chain, fed?.chain], [1000n, 500n]);
   const line = [{ text: '', settled: 'gridCharge', taxIncluded: false } as const];
-  const invoice = invoiceOf({ ...shade, feeDays: [], vat: 'liable' }, { decimals: 2, line }, 6);
-  assert.deepEqual([invoice.lines[0]?.wh, invoice.total], [500n, 15n]);
+  const [charge] = computeLines({ ...shade, vat: 'liable' }, line, 6);
+  assert.deepEqual([charge?.wh, charge?.amount], [500n, 15n]);
   assert.equal(
     describeParts('en', shade.parts, 'EUR')[0],
     'Bought by contract: 4.000 kWh (0.80 EUR); shared: 0.500 kWh (0.08 EUR); from the grid: ' +
@@ -231,8 +231,8 @@ test('settlement 12.8: grid energy is exact across the vote that turns sharing o
   assert.deepEqual([drawn?.chain, fed?.chain], [800n, 350n]);
   const shade = members.find(({ account }) => account === findAccount('shade')) ?? assert.fail();
   const line = [{ text: '', settled: 'gridCharge', taxIncluded: false } as const];
-  const invoice = invoiceOf({ ...shade, feeDays: [], vat: 'liable' }, { decimals: 2, line }, 6);
-  assert.deepEqual([invoice.lines[0]?.wh, invoice.total], [700n, 28n]);
+  const [charge] = computeLines({ ...shade, vat: 'liable' }, line, 6);
+  assert.deepEqual([charge?.wh, charge?.amount], [700n, 28n]);
 });
 
 test('settlement 12.8: charts and hints count resold energy once', async () => {

@@ -1,10 +1,8 @@
 // The documents of a prepaid market, against sums by hand.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import * as books from '../../cli/src/commands/books.js';
-import { community, DAY, moveIn, NAMES, trade } from '../../cli/test/community.js';
+import { community, moveIn, NAMES, trade } from '../../cli/test/community.js';
 import type { CleanOptions } from '../../state/test/clean.js';
 import { HOUR, person } from '../../state/test/harness.js';
 import { NO_END, saveFee } from '../src/fees/list.js';
@@ -145,20 +143,6 @@ test('a prepaid invoice shows the price of little energy', async (t) => {
     draft?.lines.map((line) => Object.values(priceLine(line, 1n)).join(' ')),
     ['20000 kWh 0.12 0'],
   );
-});
-
-test("fee-for-part-of-month: books invoices names and charges a member's own days", async (t) => {
-  const { node, run } = await start(t);
-  moveIn(run);
-  const out = node.file('invoices');
-  const template = join('examples', 'books', 'invoice.toml');
-  await node.json('books', 'invoices', ...DAY, '--template', template, '--out', out);
-  const read = (name: string): string =>
-    readFileSync(join(out, readdirSync(out).find((file) => file.includes(name)) ?? ''), 'utf8');
-  assert.match(read('Heir'), /membership \(1 day\).*0\.11/);
-  assert.doesNotMatch(read('Coal'), /membership/);
-  assert.match(read('Coal'), /Meter reading, import: .*20\.000 kWh/);
-  assert.match(read('Member-1'), /Sold to neighbours.*19 %/);
 });
 
 test('a reissued prepaid run has the new name and VAT, and the same points', async (t) => {

@@ -1,4 +1,4 @@
-// `busbar books export|grid|invoices`: what all homes of a community used, got and paid in some
+// `busbar books export|grid`: what all homes of a community used, got and paid in some
 // days, for its operator, its regulator and its members.
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
@@ -14,7 +14,6 @@ import {
   type Compared,
 } from '../../../community/src/prepaid/gridBill.js';
 import { addReissue } from '../billing/reissue.js';
-import { writeInvoices } from '../billing/invoices.js';
 import { explainNetting } from '../../../community/src/prepaid/netting.js';
 import { checkGridBill } from '../../../community/src/prepaid/supplier.js';
 import { type BooksOptions, openBooks, titleOf, toleranceIn } from '../billing/open.js';
@@ -66,17 +65,6 @@ export function register(program: Command): void {
     )
     .addHelpText('after', example('grid --month 2026-12 --import 4120 --charged 1236.00'))
     .action(compareWithGrid);
-  withBooks(books.command('invoices'))
-    .description('write an invoice for each household, with the fees and taxes of a template')
-    .requiredOption(
-      '--template <file>',
-      'invoice template (TOML); start from examples/books/invoice.toml',
-    )
-    .requiredOption('--out <folder>', 'new directory for the invoices')
-    .option('--first <n>', 'sequence number of the first invoice', '1')
-    .option('--date <day>', 'date of the invoices; default: today')
-    .addHelpText('after', example('invoices --month 2026-12 --template invoice.toml --out dec'))
-    .action(writeInvoices);
 }
 
 const isCsv = (file: string): boolean => extname(file).toLowerCase() === '.csv';

@@ -20,7 +20,6 @@ export const OVERLAPS: readonly Overlap[] = [
     purpose: 'close a month and issue its invoices',
     others: {
       'sharing bills': "the proofs and the bookkeeping table of a sharing community's run",
-      'books invoices': "a prepaid market's invoices from a template of your own",
     },
   },
   {

@@ -15,7 +15,11 @@ const SYNONYMS: Readonly<Record<string, readonly Suggestion[]>> = {
     ['validator apply', 'apply to become a validator'],
   ],
   bill: [['statement', "see or prove a household's bill"], CONSOLE_INVOICES],
-  invoice: [CONSOLE_INVOICES],
+  'invoice invoices': [
+    CONSOLE_INVOICES,
+    ['rpc billing_close', 'do that in the terminal, with month=2026-04'],
+    ['rpc billing_zip', 'save the invoices, with run=1 --out invoices.zip'],
+  ],
   health: [['doctor', 'find out whether anything is wrong']],
   'tariff price prices': [
     ['market prices'],

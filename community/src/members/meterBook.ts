@@ -12,7 +12,6 @@ import { findRegisterDir } from '../office/registerDir.js';
 import type { Register } from '../register/database.js';
 import { addMember, listMembers, type Member, updateMember } from '../register/members.js';
 import { normaliseName } from '../register/normaliseName.js';
-import { openMemberFacts } from '../register/memberFacts.js';
 import { listPoints } from '../register/points.js';
 import { hasRegister, openRegister } from '../office/openRegister.js';
 
@@ -20,8 +19,6 @@ export interface MeterBook {
   /** The member's name; empty where the register has none. */
   findName(account: string): string;
   findAddress(account: string): string;
-  /** On that day, counted from 1970-01-01. */
-  findVat(account: string, day: number): Member['vat'];
   /** The printed number for what the state holds; that itself where the register has none. */
   printNumber(stored: string): string;
   /** Everything that the state may hold for a number. */
@@ -54,11 +51,7 @@ function readRows(dir: string | undefined) {
     const meters = register.all<{ stored: string; number: string }>(
       'SELECT stored, number FROM hashed_meters',
     );
-    const members = listMembers(register).map((member) => ({
-      ...member,
-      facts: openMemberFacts(register, member),
-    }));
-    return { members, meters };
+    return { members: listMembers(register), meters };
   } finally {
     register.close();
   }
@@ -72,7 +65,6 @@ export function readMeterBook(options: NodeOptions): MeterBook {
   return {
     findName: (account) => byAccount.get(account)?.name ?? '',
     findAddress: (account) => byAccount.get(account)?.address ?? '',
-    findVat: (account, day) => byAccount.get(account)?.facts.findOn(day).vat ?? 'private',
     printNumber: (stored) => numbers.get(stored) ?? stored,
     listStored: (number) => [
       ...[normaliseMeterNumber(number)].filter(isPlainNumber),

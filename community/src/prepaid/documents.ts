@@ -1,4 +1,4 @@
-// The documents of one home in a prepaid market, from the same amounts as `books invoices`.
+// The documents of one home in a prepaid market.
 import { divHalfAway, PPM, sumOf } from '../../../core/src/amount.js';
 import { describeCorrection } from '../../../bills/src/statement/correctionText.js';
 import { FIGURES } from '../../../bills/src/statement/figures.js';
@@ -14,20 +14,19 @@ import {
   type VatParties,
 } from '../../../bills/src/document/vat.js';
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
-import { formatMoney } from '../invoices/words.js';
+import { describeParts, describeRegisters, describeTies, formatMoney } from '../invoices/words.js';
 import type { Member } from '../register/members.js';
-import { computeTax, createHomeInvoice, type InvoiceLine, listTaxes } from './invoice.js';
+import { listMemberTies } from './collect.js';
+import { CENT_DECIMALS, computeLines, computeTax, type InvoiceLine, listTaxes } from './invoice.js';
 import type { HomeMembership } from './membership.js';
-import { createTemplateLines, type Terms } from './terms.js';
+import { listLineTerms, type Terms } from './terms.js';
 import { computeUnitPrice } from '../../../bills/src/document/unitPrice.js';
 
-const CENT_DECIMALS = 2;
 const MICRO_KWH_PER_WH = 1000n;
 
 const findSide = ({ of }: InvoiceLine): Side =>
   of.settled === 'soldMoney' || of.settled === 'gridCredit' ? 'credits' : 'charges';
 
-/** A template's percentage has four decimals, and so is in parts of a million. */
 const readRate = ({ of }: InvoiceLine): bigint => of.tax ?? 0n;
 
 /** Included VAT is taken from a running sum, so that the lines add up to the net of their sum. */
@@ -44,15 +43,10 @@ function listNetCents(lines: readonly InvoiceLine[]): bigint[] {
   });
 }
 
-function readQuantity({
-  wh,
-  days,
-  months,
-}: InvoiceLine): Pick<DocumentLine, 'microUnits' | 'unit'> {
-  if (wh !== undefined) return { microUnits: wh * MICRO_KWH_PER_WH, unit: 'kWh' };
-  if (months !== undefined) return { microUnits: months * MICRO, unit: 'month' };
-  return { microUnits: BigInt(days ?? 1) * MICRO, unit: days === undefined ? 'piece' : 'day' };
-}
+const readQuantity = ({ wh }: InvoiceLine): Pick<DocumentLine, 'microUnits' | 'unit'> =>
+  wh === undefined
+    ? { microUnits: MICRO, unit: 'piece' }
+    : { microUnits: wh * MICRO_KWH_PER_WH, unit: 'kWh' };
 
 function computeSide(
   side: Side,
@@ -81,7 +75,7 @@ function computeSide(
   const vat = listBreakdowns(lines, (rate) =>
     sumOf(taxes.filter((tax) => tax.rate === rate).map(({ amount }) => amount)),
   );
-  const prepaidCents = sumOf(own.map(({ of, amount }) => (of.settled ? amount : 0n)));
+  const prepaidCents = sumOf(own.map(({ amount }) => amount));
   return { side, lines, vat, prepaidCents, ...sumBreakdowns(vat) };
 }
 
@@ -100,14 +94,15 @@ export function draftDocuments({ community, currency }: Issuing, facts: HomeFact
   const { home, member, moneyDecimals, from, to } = facts;
   const language = selectLanguage(community, member);
   const words = invoiceMessages[language];
-  const line = createTemplateLines(facts.terms, language);
-  const template = { decimals: CENT_DECIMALS, language, line };
-  const invoice = createHomeInvoice(facts, { template, vat: member.vat, currency, moneyDecimals });
+  const holder = { sum: home.sum, excess: home.excess, vat: member.vat };
+  const lines = computeLines(holder, listLineTerms(facts.terms, language), moneyDecimals);
   const toCents = (units: bigint): bigint =>
     divHalfAway(units * 10n ** BigInt(CENT_DECIMALS), 10n ** BigInt(moneyDecimals));
   const [{ substituted }, unpaid] = [home.quality, toCents(home.arrears)];
   const remarks = [
-    ...invoice.remarks,
+    ...describeRegisters(language, facts.registers),
+    ...describeParts(language, home.parts, currency),
+    ...describeTies(language, listMemberTies(home), { currency, moneyDecimals }),
     ...(home.corrections ?? []).map((row) => describeCorrection(language, row, currency)),
     ...(substituted > 0 ? [words.estimated({ periods: substituted })] : []),
     ...(unpaid > 0n
@@ -120,7 +115,7 @@ export function draftDocuments({ community, currency }: Issuing, facts: HomeFact
   const parts = SIDES.map((side) =>
     computeSide(
       side,
-      invoice.lines.filter((one) => findSide(one) === side),
+      lines.filter((one) => findSide(one) === side),
       parties,
     ),
   ).filter((part) => part.lines.length > 0);

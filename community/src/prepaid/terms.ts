@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { parseDecimal, printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { defineMeta, type Register } from '../register/database.js';
-import { PERCENT_DECIMALS, type TemplateLine } from './template.js';
+import type { LineTerms } from './invoice.js';
 import type { Settled } from '../../../bills/src/document/settled.js';
 import { invoiceMessages } from '../../../messages/generated/all/invoice.js';
 import type { Language } from '../../../messages/generated/languages.js';
@@ -22,6 +22,8 @@ export type Terms = Readonly<z.infer<typeof termsSchema>>;
 
 const META = defineMeta('terms', termsSchema);
 const NO_TERMS: Terms = { vatPercent: '0', creditVatPercent: '0' };
+/** A percentage with four decimals is in parts of a million. */
+const PERCENT_DECIMALS = 4;
 const MAX_VAT_PPM = 1_000_000n;
 
 function parseTerm(terms: Terms, field: keyof Terms, decimals: number): bigint {
@@ -50,12 +52,12 @@ export function writeTerms(register: Register, given: Terms): Terms {
   return terms;
 }
 
-/** The lines of the built-in template. */
-export function createTemplateLines(terms: Terms, language: Language): TemplateLine[] {
+/** One for each kind of money that the chain settles. */
+export function listLineTerms(terms: Terms, language: Language): LineTerms[] {
   const words = invoiceMessages[language];
   const tax = parseTerm(terms, 'vatPercent', PERCENT_DECIMALS);
   const liableTax = parseTerm(terms, 'creditVatPercent', PERCENT_DECIMALS);
-  const createLine = (settled: Settled, more: Partial<TemplateLine> = {}): TemplateLine => ({
+  const createLine = (settled: Settled, more: Partial<LineTerms> = {}): LineTerms => ({
     text: words.settled[settled],
     settled,
     taxIncluded: false,

@@ -118,11 +118,15 @@ export async function useHome(home: Computer): Promise<void> {
 export async function keepBooks(centre: Computer): Promise<void> {
   const month = { fill: { '2026-12': new Date(MONTH_END_MS - 1).toISOString().slice(0, 7) } };
   centre.write('company.csv', `meter,import kWh,export kWh\n${METER.number},0,0\n`);
-  centre.write('invoice.toml', readFileSync('examples/books/invoice.toml'));
   await centre.type('households-and-meters: meter describe', /final/);
   await centre.type('households-and-meters: meter gaps', /periods? measured/);
   await centre.type('prepaid: meter compare', /1 of 1 meter agrees/, month);
-  await centre.type('prepaid: books invoices', /invoice/, month);
+  const [, hash = ''] = await centre.type('prepaid: billing_preview', /"hash": "(\w+)"/, month);
+  await centre.type('prepaid: billing_close', /"outcome": "closed"/, {
+    fill: { ...month.fill, HASH: hash },
+    add: 'allowUnconfirmed=true',
+  });
+  await centre.type('prepaid: billing_zip', /invoices-run-1/);
   await centre.type('prepaid: books export', /all homes/, month);
   assert.match(centre.read('books.csv'), /Oak/);
   await centre.type('export: --parquet', /[1-9]\d* bills/);
