@@ -1,5 +1,6 @@
 // Reads the rows of a bank's export by a mapping. Each row becomes a payment, or is named with the
 // reason for leaving it out. Cells that a payer can write are only passed on.
+import { referencesIn } from '../../../bills/src/payment/reference.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { createFileError } from '../files/fileError.js';
@@ -25,7 +26,7 @@ import { type AmountFault, createRowAmountReader, hasMoney } from './rowAmounts.
 import { hasSummaryLabel } from './summaryRows.js';
 import { checkSums, type Sums } from './sums.js';
 import { cleanText, createTransaction, type Transaction } from './transaction.js';
-import { normalise } from './vocabulary.js';
+import { NOT_BOOKED, normalise, REVERSAL_STEMS } from './vocabulary.js';
 
 /** Why a row is left out. All but the first four mean that it is not understood. */
 export type Omission =
@@ -127,6 +128,29 @@ function createRowReader(
   };
 }
 
+/** The position of the first word that marks a booking as cancelled or returned; -1: none does. */
+function findReversal(cell: string): number {
+  const parts = normalise(cell.normalize('NFKC').replace(/[()/]/g, ' ')).split(' ');
+  return parts.findIndex((part, at) => {
+    const pair = parts.slice(at, at + 2).join(' ');
+    if (NOT_BOOKED.has(part) || NOT_BOOKED.has(pair)) return true;
+    return REVERSAL_STEMS.some((stem) => pair.startsWith(stem));
+  });
+}
+
+/**
+ * Points cannot be taken back, so a top-up waits for any word that the bank may have written. Some
+ * banks put the payer's name and text into the same cell, after a word of their own.
+ */
+function mayBeCancelled(row: Row, columns: readonly Role[]): boolean {
+  const isMarked = (cell: string): boolean =>
+    referencesIn(cell).length > 0 ? findReversal(cell) === 0 : findReversal(cell) >= 0;
+  return (
+    selectCells(columns, row, 'type', 'direction', 'description').some(isMarked) ||
+    selectCells(columns, row, 'text').some((cell) => NOT_BOOKED.has(normalise(cell)))
+  );
+}
+
 function convertRow(
   row: PaymentRow,
   columns: readonly Role[],
@@ -147,7 +171,8 @@ function convertRow(
     says(RETURN_TYPE, 'type', 'direction') ||
     // The description of a receipt may be the payer's own.
     (cents < 0n && says(RETURN_TYPE, 'description')) ||
-    (cents > 0n && (says(REVERSAL_TYPE, 'type', 'direction') || hasPayoutReference(text)));
+    (cents > 0n && (says(REVERSAL_TYPE, 'type', 'direction') || hasPayoutReference(text))) ||
+    (cents > 0n && referencesIn(text).length > 0 && mayBeCancelled(row, columns));
   return {
     ...createTransaction('csv', day, cents),
     entryId: cleanText(select('id').find((id) => id.length >= MIN_ID_CHARS) ?? ''),
@@ -194,7 +219,13 @@ function sortRows(table: BankRows, mapping: BankMapping, context: CsvContext) {
   const payments: PaymentRow[] = [];
   const leftOut: LeftOutRow[] = [];
   for (const [row, one] of read) {
-    const reason = one === 'chosen' ? one : (sums.omissions.get(row.line) ?? one);
+    const found = one === 'chosen' ? one : (sums.omissions.get(row.line) ?? one);
+    // No balance or total quotes a top-up reference.
+    const isTopup =
+      found === 'noPayment' &&
+      selectCells(mapping.columns, row, ...AMOUNT_ROLES).some(hasMoney) &&
+      referencesIn(row.cells.join(' / ')).length > 0;
+    const reason = isTopup ? (readDays(row).length === 0 ? 'date' : 'amount') : found;
     if (typeof reason !== 'string') payments.push(reason);
     else if (row.line > table.header.line || reason !== 'noPayment') {
       const text = cleanText(row.cells.filter(Boolean).join(' / ')).slice(0, MAX_QUOTED_CHARS);
