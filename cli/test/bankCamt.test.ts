@@ -52,7 +52,7 @@ async function openMarket(t: TestContext) {
   const before = await readBalance();
   const runCommand = async (content: string | Uint8Array): Promise<string[]> => {
     writeFileSync(node.file('statement'), content);
-    const result = await desk.does('centre', 'points', 'topups', node.file('statement'));
+    const result = await desk.does('centre', 'points', 'topups', node.file('statement'), '--yes');
     const rows = [result.payments, result.skipped].flat() as { state: string }[];
     return rows.map(({ state }) => state);
   };
@@ -102,7 +102,7 @@ test('a top-up is issued once by the console and the command, from camt and CSV'
     'a.xml': strToU8(writeCamt([third], '054')),
     'b.xml': strToU8(writeCamt([first, second, third, ...others])),
   });
-  const states = ['issued before', 'issued before', 'issued', 'not booked', 'outgoing'];
+  const states = ['issued before', 'issued before', 'issued', 'outgoing', 'not booked'];
   assert.deepEqual(await runCommand(zip), states);
   assert.deepEqual(bank.readFile(zip), { topups: 1, known: 3, unmatched: 1, notBooked: 1 });
   assert.equal(await issueDueTopups(office), 0);
@@ -163,6 +163,6 @@ test('a statement may come through a pipe', {
   execFileSync('mkfifo', [pipe]);
   const writer = spawn('cp', [file, pipe]);
   t.after(() => writer.kill());
-  await desk.does('centre', 'points', 'topups', pipe);
+  await desk.does('centre', 'points', 'topups', pipe, '--yes');
   assert.equal(await readGain(), 20);
 });

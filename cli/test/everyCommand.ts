@@ -120,7 +120,6 @@ const OWN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   from: { 'home alerts mail': 'ann@a.example' },
   to: { 'home alerts mail': 'ann@a.example' },
   kind: { 'meter simulate': 'dlt645' },
-  template: { 'books invoices': join('examples', 'books', 'invoice.toml') },
   way: { 'home alerts off': 'mail' },
   role: { appoint: 'regulator' },
   layout: { 'upgrade layout': 'sheets' },
@@ -164,7 +163,8 @@ const BESIDE: Readonly<Record<string, readonly string[]>> = {
   'home alerts webhook': ['--address-file', webAddress],
   offer: ['--market', 'spot', '--side', 'sell', '--energy', '1', '--first', '9'],
   // Names of columns are looked for in a statement alone.
-  'points payouts': ['--statement', statement],
+  'points payouts': ['--statement', statement, '--yes'],
+  'points topups': ['--yes'],
   'validator apply': ['--name', 'oak'],
   'demo season': ['--data', join('cli', 'test')],
   'sim network': ['--validators', '4', '--heights', '2', '--out', node.file('sized')],

@@ -45,7 +45,7 @@ test('a statement is issued once, by whatever exports it comes', async (t) => {
   const file = node.file('statement.csv');
   const take = async (lines: readonly string[], ...more: string[]): Promise<string[]> => {
     writeFileSync(file, [...HEAD, ...lines].join('\r\n'));
-    const { payments } = await desk.does('centre', 'points', 'topups', file, ...more);
+    const { payments } = await desk.does('centre', 'points', 'topups', file, '--yes', ...more);
     return (payments as Row[]).map(({ state, amount }) => `${state} ${Number(amount) / 1e6}`);
   };
   const before = Number((await node.json('account', 'show', node.idOf('bob'))).available);
@@ -60,7 +60,11 @@ test('a statement is issued once, by whatever exports it comes', async (t) => {
   await take([...tuesday, ...monday]);
   const after = Number((await node.json('account', 'show', node.idOf('bob'))).available);
   assert.equal(after - before, 3 * 20_500_000);
-  assert.equal(await desk.refused('ann', 'points', 'topups', file), undefined, 'nothing is left');
+  assert.equal(
+    await desk.refused('ann', 'points', 'topups', file, '--yes'),
+    undefined,
+    'nothing is left',
+  );
 });
 
 test('a payout is listed once, with its home, and its points are redeemed', async (t) => {
@@ -82,7 +86,7 @@ test('a payout is listed once, with its home, and its points are redeemed', asyn
   };
   assert.deepEqual(await list('--dry-run'), ['ann 12.5 open']);
   const [out, statement] = [node.file('payouts.csv'), node.file('statement.csv')];
-  const [own, anns, bobs] = ['DE89370400440532013000', 'GB33BUKB20201555555555', 'x'];
+  const [own, anns, bobs] = ['DE89370400440532013000', 'GB33BUKB20201555555555', ''];
   const rows = [anns, bobs].map((iban, i) => [
     '2025-12-21',
     own,
@@ -91,7 +95,9 @@ test('a payout is listed once, with its home, and its points are redeemed', asyn
     9,
   ]);
   writeFileSync(statement, `Date,Own,Payer,Text,Amount\n${rows.join('\n')}\n`);
-  assert.deepEqual(await list('--out', out, '--statement', statement), ['ann 12.5 redeemed']);
+  assert.deepEqual(await list('--out', out, '--statement', statement, '--yes'), [
+    'ann 12.5 redeemed',
+  ]);
   const [, iban, amount] = readFileSync(out, 'utf8').split('\n')[1]?.split(',') ?? [];
   assert.deepEqual([iban, amount], [anns, '12.5']);
   assert.deepEqual(await list(), []);

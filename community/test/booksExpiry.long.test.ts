@@ -63,7 +63,9 @@ before(async () => {
   [ann, ben] = [await site.addHome('Ann'), await site.addHome('Ben')];
   const reference = referenceOf(parseAccount(site.homes.get(ann)?.account ?? ''));
   writeFileSync(locate('bank.csv'), `Date;Amount;Purpose\n2026-03-24;200.00;${reference}\n`);
-  await runPoints('topups', locate('bank.csv'));
+  // As by a command that had no register, so that no entry shows the issue.
+  const issue = ['--reference', Buffer.from('bank 2026-03-24 1').toString('hex'), '--wait'];
+  await runPoints('issue', site.homes.get(ann)?.account ?? '', '200', ...issue);
   passDays(2);
   await site.call('members_endMeter', { id: ben, ...site.readDisplay(ben) });
   site.homes.delete(ben);
@@ -161,7 +163,7 @@ test('views say where the history begins, and days keep no owner', async () => {
 });
 
 test('a payment whose issue has expired is not issued again without the operator', async () => {
-  assert.equal((await runPoints('topups', locate('bank.csv'))).code, 'HISTORY_PRUNED');
+  assert.equal((await runPoints('topups', locate('bank.csv'), '--yes')).code, 'CONFLICT');
   await importPayment(site.office);
   assert.equal(await site.call('bank_topups_issue', {}), 0);
   const [{ id, reason, suggestions } = assert.fail()] = await site.call('bank_unmatched', {});

@@ -87,11 +87,11 @@ test('books-two-totals: a top-up in cash is one payment of the journal', async (
   assert.ok(!(await isRaised()));
 });
 
-test('a top-up that the command issues and the console reads later counts once', async () => {
+test('the command books a top-up, and the console does not issue it again', async () => {
   const file = writeStatement('20.00', referenceOf(parseAccount(findAccount(ben))));
-  await runPoints('topups', file);
+  await runPoints('topups', file, '--yes');
   await assertAgreed(7000n);
-  assert.deepEqual(await listPending(), ['Ben 2000']);
+  assert.deepEqual(await listPending(), []);
   await readStatement(file);
   assert.equal(await site.call('bank_topups_issue', {}), 0);
   await assertAgreed(7000n);
@@ -226,7 +226,9 @@ for (const isByCommand of [false, true])
     if (!isByCommand) await read(bank.writeStatement());
     const row = `Date;Amount;Purpose\n2026-02-${isByCommand ? 25 : 21};${cents / 100n};${text}\n`;
     writeFileSync(file, row);
-    await (isByCommand ? runPoints('topups', file) : read(row));
+    // The command of release 0.10.0 stored no payment, and issued under this reference.
+    const reference = ['--reference', Buffer.from('bank 2026-02-25 1').toString('hex'), '--wait'];
+    await (isByCommand ? runPoints('issue', findAccount(ann), '13', ...reference) : read(row));
     bank.today = isByCommand ? '2026-02-27' : '2026-02-23';
     bank.book({ cents, text });
     await read(bank.exportStatement(bank.today));
@@ -271,14 +273,14 @@ test('the command holds a payment that another file has dated otherwise', async 
       file,
       `Date;Amount;Purpose\n${days.map((day) => `2026-02-${day};17;${text}\n`).join('')}`,
     );
-  write(20);
-  await runPoints('topups', file);
-  write(22);
+  write(10);
+  await runPoints('topups', file, '--yes');
+  write(12);
   const held = await runCommand([points], ['points', 'topups', file, '--dir', site.dir]);
   assert.deepEqual([held.code, readCents('points')], ['CONFLICT', before - 1700n]);
-  write(20, 22);
-  await runPoints('topups', file);
-  write(23);
+  const [waiting = assert.fail()] = await site.call('bank_unmatched', {});
+  await site.call('bank_assign', { entries: [waiting.id], target: { kind: 'duplicate' } });
+  write(13);
   await runPoints('topups', file, '--allow-similar');
-  assert.equal(readCents('points'), before - 5100n);
+  assert.equal(readCents('points'), before - 3400n);
 });

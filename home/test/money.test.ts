@@ -5,12 +5,7 @@ import * as fc from 'fast-check';
 import { type AccountId, ACCOUNT_ID_BYTES } from '../../core/src/ids.js';
 import { assertProperty } from '../../test/property.js';
 import { type Balance, balanceWarning } from '../src/money/lasts.js';
-import {
-  byReference,
-  printReference,
-  referenceOf,
-  referencesIn,
-} from '../../bills/src/payment/reference.js';
+import { printReference, referenceOf, referencesIn } from '../../bills/src/payment/reference.js';
 import { ibanIn } from '../../bills/src/payment/transfer.js';
 
 const anyAccount = fc
@@ -28,7 +23,6 @@ test('a reference is found in what banks make of it, not with a digit or letter 
       assert.deepEqual(referencesIn(`${reference.slice(0, 7)}\n${reference.slice(7)}`), [
         reference,
       ]);
-      assert.deepEqual(byReference([account]).get(reference), [account]);
       // A digit for a letter is found 96 times in 97, as the standard has it.
       const wrong = [...reference];
       const old = wrong[at + 2] ?? '';

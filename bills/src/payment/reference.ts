@@ -1,7 +1,6 @@
 // The reference by which a payment at a bank finds its way to an account: a creditor reference
 // (ISO 11649, "RF..."), which banks carry unchanged from the payer's form to the payee's statement.
 // It holds the first ten bytes of the account id, in letters that are not mistaken for each other.
-import { compareBytes } from '../../../core/src/bytes.js';
 import type { AccountId } from '../../../core/src/ids.js';
 
 const LETTERS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
@@ -35,16 +34,4 @@ export function referencesIn(text: string): readonly string[] {
   const found = [...dense.matchAll(FOUND)].map(([, reference = '']) => reference);
   const sound = found.filter((one) => modulo97(`${one.slice(4)}${one.slice(0, 4)}`) === 1n);
   return [...new Set(sound)];
-}
-
-/** Accounts by their references. */
-export function byReference(
-  accounts: readonly AccountId[],
-): ReadonlyMap<string, readonly AccountId[]> {
-  const found = new Map<string, AccountId[]>();
-  for (const account of [...accounts].sort(compareBytes)) {
-    const reference = referenceOf(account);
-    found.set(reference, [...(found.get(reference) ?? []), account]);
-  }
-  return found;
 }

@@ -18,20 +18,18 @@ import {
   type SubmitOptions,
 } from '../../../operator/src/signing/submit.js';
 import { writeText } from '../../../formats/src/files/write.js';
-import { findPayers, type Payer, type PayerOptions } from '../../../formats/src/bank/payers.js';
-import type { StatementOptions } from '../../../formats/src/bank/statement.js';
 import { type PointChange, submitChanges } from '../../../community/src/bank/submitChanges.js';
-import { readBankTable } from '../../../formats/src/bank/table.js';
-import { readStatementForChain } from './topups.js';
+import { selectCurrency } from '../../../formats/src/bank/currency.js';
+import { findPayers, type Payer } from './payers.js';
+import { readStatement, type StatementOptions } from './statement.js';
 import { listPayouts } from '../../../community/src/bank/payoutRequests.js';
-import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
+import { useAnyRegister, useRegisterOrEmpty } from '../../../community/src/office/anyRegister.js';
 import { listTransferredPayouts } from '../../../community/src/bank/match.js';
 
-export interface PayoutOptions extends SubmitOptions, StatementOptions, PayerOptions {
+export interface PayoutOptions extends SubmitOptions, StatementOptions {
   readonly days: number;
   readonly out?: string;
   readonly statement?: string;
-  readonly dryRun?: boolean;
 }
 
 interface ListedPayout {
@@ -46,12 +44,10 @@ interface ListedPayout {
 }
 
 export async function redeemPayouts(options: PayoutOptions): Promise<void> {
-  const { out, statement } = options;
-  const table = statement === undefined ? undefined : readBankTable(statement, options);
+  const { out } = options;
   const actor = await openCentre(options);
   await checkNotMoved(actor.client, actor.signer.publicKey);
-  const payers =
-    table && findPayers(table, readStatementForChain(actor, table, options).received, options);
+  const payers = await readPayers(actor, options);
   const members = await readMemberNames(actor);
   const { audit, payouts } = await listPayouts(actor, options.days);
   const rows = new Map<PointChange, ListedPayout>();
@@ -98,6 +94,15 @@ export async function redeemPayouts(options: PayoutOptions): Promise<void> {
     printPayouts(actor, redeemed, options);
     if (redeemed.length > 0) await hold?.finish(redeemed.map(({ reference }) => reference));
   }
+}
+
+async function readPayers({ parameters }: Actor, options: PayoutOptions) {
+  const file = options.statement;
+  if (file === undefined) return undefined;
+  const currency = selectCurrency(parameters.money.currency, options.currency);
+  return useRegisterOrEmpty(options, (register) =>
+    findPayers(readStatement(register, { file, currency }, options), options),
+  );
 }
 
 async function releaseList(hold: PayoutHold, rows: readonly ListedPayout[], out?: string) {

@@ -1,178 +1,242 @@
-// `busbar points topups`: issues points for the payments in a bank statement that the chain does
-// not have yet, and reports what became of every row.
-import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
-import { parseAccount, printAccount } from '../../../core/src/ids.js';
-import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
-import { byReference } from '../../../bills/src/payment/reference.js';
-import { type Account, accountsOf, nameOfHome } from '../../../operator/src/connection/allPages.js';
-import { readBytes } from '../../../formats/src/files/read.js';
+// `busbar points topups`: imports a bank statement as the console does, issues the points for its
+// top-ups, and reports what became of every row.
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { logCommand } from '../../../community/src/access/auditLog.js';
+import { importTopups } from '../../../community/src/bank/fileTopups.js';
+import type { Homes } from '../../../community/src/bank/match.js';
+import { computeUnitsPerCent } from '../../../community/src/bank/pointLedger.js';
 import {
+  issuePlanned,
+  postEarlierIssues,
+  readChainFacts,
+} from '../../../community/src/bank/prepaid.js';
+import { useRegisterOrEmpty } from '../../../community/src/office/anyRegister.js';
+import { toHex, utf8ToBytes } from '../../../core/src/bytes.js';
+import type { LeftOutRow, Omission } from '../../../formats/src/bank/csvEntries.js';
+import { selectCurrency } from '../../../formats/src/bank/currency.js';
+import { hasPayoutReference } from '../../../formats/src/bank/payoutReference.js';
+import { accountsOf, nameOfHome } from '../../../operator/src/connection/allPages.js';
+import { formatMoney } from '../../../operator/src/connection/client.js';
+import { findGivenName } from '../../../operator/src/givenNames.js';
+import {
+  type Actor,
+  openCentre,
+  type SubmitOptions,
+} from '../../../operator/src/signing/submit.js';
+import {
+  printDiagnostic,
   printFound,
   printJson,
   printLine,
   printTable,
   ReportedFailure,
 } from '../../../platform/src/print.js';
-import {
-  type Actor,
-  openCentre,
-  type SubmitOptions,
-} from '../../../operator/src/signing/submit.js';
-import { isCamt } from '../../../formats/src/bank/camt.js';
-import { readCamtTopups } from './camtTopups.js';
-import { issueTopups, listDoubtfulTopups, planTopups } from '../../../community/src/bank/topups.js';
-import { useAnyRegister } from '../../../community/src/office/anyRegister.js';
-import {
-  type Payment,
-  readStatement,
-  type SkippedRow,
-  type Statement,
-  type StatementOptions,
-} from '../../../formats/src/bank/statement.js';
-import { type BankTable, readBankTable } from '../../../formats/src/bank/table.js';
-import { findGivenName } from '../../../operator/src/givenNames.js';
-import { formatMoney } from '../../../operator/src/connection/client.js';
+import { readStatement, type StatementOptions } from './statement.js';
 
 export interface TopupOptions extends SubmitOptions, StatementOptions {
-  readonly dryRun?: boolean;
   readonly allowSimilar?: boolean;
 }
 
-interface Topup {
-  readonly payment: Payment;
-  readonly home: Account | undefined;
-  state: 'issued' | 'issued before' | 'to be issued' | 'similar' | 'no such home' | 'no reference';
+type Payment = Awaited<ReturnType<typeof importTopups>>['payments'][number];
+
+interface Row {
+  readonly line: number;
+  readonly state:
+    | ('issued' | 'issued before' | 'to be issued' | 'booked')
+    | ('similar' | 'held' | 'no such home' | 'no reference')
+    | ('outgoing' | 'not booked' | 'filtered out' | 'returned payout')
+    | ('other currency' | 'other account' | 'not understood');
+  readonly reason?: string | undefined;
+  /** Only money that came in has these. */
+  readonly day?: string;
+  readonly amount?: string;
+  readonly account?: string | undefined;
   /** The reference on the chain, where 0.6.0 spelled the day in another way. */
-  issuedAs?: string;
+  readonly issuedAs?: string | undefined;
 }
 
-export const readStatementForChain = (
-  { parameters, scale }: Actor,
-  table: BankTable,
-  options: StatementOptions,
-): Statement =>
-  readStatement(table, options, {
-    currency: parameters.money.currency,
-    decimals: scale.money,
-    nowMs: Date.now(),
-  });
+/** A household may have paid and got nothing, so a script must not see success. */
+const FAILURES: Partial<Record<Row['state'], readonly ['FILE_FORMAT' | 'CONFLICT', string]>> = {
+  'not understood': [
+    'FILE_FORMAT',
+    'correct the reading with --date-order, --decimal-mark or --mapping',
+  ],
+  'other currency': [
+    'FILE_FORMAT',
+    'it is in another currency; convert it, and use busbar points issue',
+  ],
+  'other account': ['CONFLICT', "if the account is the community's, name it with --own-iban"],
+  similar: ['CONFLICT', 'if the household has paid twice, repeat this with --allow-similar'],
+  held: ['CONFLICT', 'assign it in the console under Bank, or use busbar points issue'],
+  'no such home': ['CONFLICT', 'find out who has paid, and use busbar points issue'],
+  'to be issued': ['CONFLICT', 'another process was at work; repeat this command'],
+};
+
+const HOLDS: Readonly<Record<string, string>> = {
+  several: 'it quotes several references',
+  reversal: 'it may be a returned or cancelled payment',
+  repeat: 'another file has reported a payment like it',
+  expired: 'the blocks that would show whether it became points have expired',
+  unconfirmed: 'the statement of its day lacks it',
+};
+
+function classify(payment: Payment, homes: Homes): Pick<Row, 'state' | 'reason'> {
+  const { entry, references, isOwnAccount, isSimilar } = payment;
+  if (entry?.state === 'due') return { state: 'to be issued' };
+  if (entry?.state === 'issued' || entry?.reason === 'points') return { state: 'issued before' };
+  if (entry !== undefined && entry.state !== 'unmatched' && entry.state !== 'unconfirmed')
+    return { state: 'booked' };
+  if (!isOwnAccount)
+    return { state: 'other account', reason: 'the statement is of an unknown account' };
+  if (references.length === 0) return { state: 'no reference' };
+  if (!references.some((one) => homes.has(one)))
+    return { state: 'no such home', reason: 'no household has its reference' };
+  if (isSimilar)
+    return {
+      state: 'similar',
+      reason: 'it may be a payment that another file has dated or read otherwise',
+    };
+  const why = entry?.state === 'unmatched' ? entry.reason : entry?.state;
+  return { state: 'held', reason: HOLDS[why ?? ''] ?? 'it waits for a decision' };
+}
+
+function describePayment(payment: Payment, homes: Homes, unitsPerCent: bigint): Row {
+  const { reported, entry, references } = payment;
+  const [{ line }, { cents, day, text }] = [reported.whole, entry ?? reported.whole];
+  if (cents < 0n)
+    return {
+      line,
+      state: 'outgoing',
+      reason: references.length > 0 ? 'it quotes a top-up reference; no points are taken back' : '',
+    };
+  if (hasPayoutReference(text) && entry?.account === undefined)
+    return { line, state: 'returned payout', reason: 'check the bank details and pay it again' };
+  const account =
+    entry?.account ?? (references.length === 1 ? homes.get(references[0] ?? '') : undefined);
+  const amount = String(cents * unitsPerCent);
+  return { line, day: formatDay(day), amount, ...classify(payment, homes), account };
+}
+
+const NOT_UNDERSTOOD: Partial<Record<Omission, string>> = {
+  date: 'the date cannot be read',
+  dateOrder: 'the order of day and month is open',
+  status: 'its status is neither "booked" nor "pending" in the mapping',
+  width: 'it has more cells than columns',
+  repeated: 'it repeats a row with the same id',
+  aboveHeader: 'it is above the titles',
+  amount: 'the amount cannot be read',
+  decimalMark: 'the decimal mark is open',
+  direction: 'its direction is neither "incoming" nor "outgoing" in the mapping',
+  contradiction: 'its sign contradicts its direction',
+  debitSign: 'the mapping needs a "debitSign"',
+};
+
+function describeLeftOut({ line, reason, text }: LeftOutRow): Row[] {
+  if (reason === 'noPayment') return [];
+  if (reason === 'chosen') return [{ line, state: 'filtered out', reason: text }];
+  if (reason === 'notBooked') return [{ line, state: 'not booked', reason: text }];
+  if (reason === 'otherCurrency') return [{ line, state: 'other currency', reason: text }];
+  return [{ line, state: 'not understood', reason: `${NOT_UNDERSTOOD[reason]} (${text})` }];
+}
 
 export async function runTopups(file: string, options: TopupOptions): Promise<void> {
-  const bytes = readBytes(file, MAX_BANK_STATEMENT_BYTES);
-  const table = isCamt(file, bytes) ? undefined : readBankTable(file, options, bytes);
   const actor = await openCentre(options);
-  const { payments, skipped } =
-    table === undefined
-      ? await readCamtTopups(actor, { file, bytes }, options)
-      : readStatementForChain(actor, table, options);
-  const topups = matchHomes(payments, await accountsOf(actor.client));
-  const ofHomes = topups.flatMap((topup) =>
-    topup.home === undefined ? [] : [{ ...topup.payment, account: topup.home.account, topup }],
-  );
-  const plan = await planTopups(actor, ofHomes);
-  for (const { payment, change, issuedAs } of plan.found) {
-    if (issuedAs === undefined) continue;
-    payment.topup.state = 'issued before';
-    if (toHex(utf8ToBytes(issuedAs)) !== change.reference) payment.topup.issuedAs = issuedAs;
-  }
-  const similar = options.allowSimilar === true ? [] : listDoubtfulTopups(plan);
-  for (const { topup } of similar) topup.state = 'similar';
-  const found = plan.found.filter(({ payment }) => payment.topup.state !== 'similar');
-  const onIssued = ({ topup }: { readonly topup: Topup }): void => {
-    topup.state = 'issued';
-  };
-  try {
-    if (options.dryRun !== true)
-      await useAnyRegister(options, (register) =>
-        issueTopups({ actor, register, options }, { ...plan, found }, onIssued),
-      );
-  } finally {
-    if (options.json === true) printReportJson(topups, skipped);
-    else printReport(actor, topups, skipped);
-  }
-  failIfUnresolved(file, skipped);
-  if (similar.length === 0) return;
-  throw new ReportedFailure(
-    'CONFLICT',
-    `${file}:${similar.map(({ line }) => line).join(',')}: not issued, because the household got ` +
-      'the same amount for a day nearby. If it has paid twice, repeat this with --allow-similar',
-    { file },
-  );
-}
-
-function matchHomes(payments: readonly Payment[], accounts: readonly Account[]): readonly Topup[] {
-  const ids = byReference(accounts.map(({ account }) => parseAccount(account)));
-  const homes = new Map(accounts.map((home) => [home.account, home]));
-  return payments.map((payment) => {
-    const [id, other] = payment.references.flatMap((reference) => ids.get(reference) ?? []);
-    const home = id !== undefined && other === undefined ? homes.get(printAccount(id)) : undefined;
-    if (home !== undefined) return { payment, home, state: 'to be issued' };
-    const state = payment.references.length > 0 ? 'no such home' : 'no reference';
-    return { payment, home: undefined, state };
-  });
-}
-
-/** A home may have paid and got nothing, so a script must not see success. */
-function failIfUnresolved(file: string, skipped: readonly SkippedRow[]): void {
-  const [first, ...others] = skipped.filter(
-    ({ state, references }) =>
-      references.length > 0 && (state === 'not understood' || state === 'other currency'),
-  );
-  if (first === undefined) return;
-  const more = others.length === 0 ? '' : ` (and ${others.length} more with a reference)`;
-  const { line, reason } = first;
-  throw new ReportedFailure('FILE_FORMAT', `${file}:${line}: not issued: ${reason}${more}`, {
-    file,
-    line,
-  });
-}
-
-function printReportJson(topups: readonly Topup[], skipped: readonly SkippedRow[]): void {
-  printJson({
-    payments: topups.map(({ payment: { line, day, amount }, home, state, issuedAs }) => ({
-      line,
-      day,
-      amount: String(amount),
-      state,
-      account: home?.account,
-      issuedAs,
-    })),
-    skipped: skipped.map(({ line, state, reason }) => ({ line, state, reason })),
-  });
-}
-
-function printReport(actor: Actor, topups: readonly Topup[], skipped: readonly SkippedRow[]): void {
-  const formatState = ({ state, issuedAs }: Topup): string =>
-    issuedAs === undefined ? state : `${state}, as "${issuedAs}"`;
-  const referenced = topups.filter(({ state }) => state !== 'no reference');
-  printFound('Payments', referenced, [
-    { title: 'line', of: ({ payment }) => String(payment.line), right: true },
-    { title: 'day', of: ({ payment }) => payment.day },
-    { title: 'amount', of: ({ payment }) => formatMoney(payment.amount, actor.scale), right: true },
-    {
-      title: 'home',
-      of: ({ home }) =>
-        home === undefined ? '' : (findGivenName(home.account) ?? nameOfHome(home)),
-    },
-    { title: 'account', of: ({ home }) => home?.account ?? '' },
-    { title: 'state', of: formatState },
-  ]);
-  const listed = skipped.filter(
-    ({ state, references }) =>
-      references.length > 0 || !['outgoing', 'not booked', 'filtered out'].includes(state),
-  );
-  printTable('Not issued', listed, [
-    { title: 'line', of: ({ line }) => String(line), right: true },
-    { title: 'state', of: ({ state }) => state },
-    { title: 'reason', of: ({ reason }) => reason },
-  ]);
-  const lines = topups.filter(({ state }) => state === 'no reference').map((t) => t.payment.line);
-  if (lines.length > 0)
-    printLine(
-      `${lines.length} more without a reference, in lines ${lines.join(', ')}: issue their ` +
-        'points manually with busbar points issue',
+  const { homes, ...chain } = await readChainFacts(actor.client);
+  const currency = selectCurrency(chain.currency, options.currency);
+  const isDryRun = options.dryRun === true;
+  const rows = await useRegisterOrEmpty(options, async (register) => {
+    const { contents, ibans } = readStatement(register, { file, currency }, options);
+    const isOwnAccount = contents.reports.every(({ accounts }) =>
+      accounts.some((account) => ibans.some((iban) => iban.endsWith(account))),
     );
-  const unlisted = skipped.length - listed.length;
-  if (unlisted > 0)
-    printLine(`${unlisted} more without a reference: outgoing, not booked or filtered out`);
+    const cashier = { actor, register, options };
+    const allowsSimilar = options.allowSimilar === true;
+    const wish = { file, currency, homes, isOwnAccount, allowsSimilar, isDryRun };
+    const { plan, payments } = await importTopups(cashier, contents, wish);
+    const changes = new Map<number, Partial<Row>>();
+    for (const { payment, change, issuedAs } of plan.found)
+      if (issuedAs !== undefined && toHex(utf8ToBytes(issuedAs)) !== change.reference)
+        changes.set(payment.entry.id, { issuedAs });
+    const listRows = (): Row[] => [
+      ...payments.map((one) => ({
+        ...describePayment(one, homes, computeUnitsPerCent(actor.parameters)),
+        ...changes.get(one.entry?.id ?? 0),
+      })),
+      ...contents.reports.flatMap(({ leftOut }) => leftOut.flatMap(describeLeftOut)),
+    ];
+    const names = await readHomeNames(actor);
+    try {
+      if (isDryRun) return listRows();
+      logCommand(register, 'bank_import', '');
+      await postEarlierIssues(cashier, plan);
+      if (plan.openCount === 0) return listRows();
+      logCommand(register, 'bank_topups_issue', '');
+      await issuePlanned(cashier, plan, ({ id }) => changes.set(id, { state: 'issued' }));
+      return listRows();
+    } finally {
+      printReport(listRows(), { actor, names }, options);
+    }
+  });
+  failIfUnresolved(file, isDryRun ? rows.filter(({ state }) => state !== 'to be issued') : rows);
+}
+
+function failIfUnresolved(file: string, rows: readonly Row[]): void {
+  const [first, ...others] = rows.filter(({ state }) => state in FAILURES);
+  const [code, advice] = (first && FAILURES[first.state]) ?? [];
+  if (first === undefined || code === undefined) return;
+  const { line, reason } = first;
+  const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
+  const why = [reason ?? [], advice].flat().join(': ');
+  throw new ReportedFailure(code, `${file}:${line}: not issued${more}: ${why}`, { file, line });
+}
+
+async function readHomeNames({ client }: Actor): Promise<ReadonlyMap<string, string>> {
+  const homes = await accountsOf(client);
+  return new Map(homes.map((one) => [one.account, findGivenName(one.account) ?? nameOfHome(one)]));
+}
+
+function printReport(
+  rows: readonly Row[],
+  { actor, names }: { readonly actor: Actor; readonly names: ReadonlyMap<string, string> },
+  { json }: TopupOptions,
+): void {
+  const payments = rows.filter(({ amount }) => amount !== undefined);
+  const skipped = rows.filter(({ amount }) => amount === undefined);
+  const lines = payments.filter(({ state }) => state === 'no reference').map(({ line }) => line);
+  if (lines.length > 0)
+    printDiagnostic(
+      `not issued for lack of a reference: line ${lines.join(', ')}. If it is a top-up, assign ` +
+        'it in the console under Bank, or use busbar points issue',
+    );
+  if (json === true) {
+    printJson({ payments, skipped });
+    return;
+  }
+  const line = { title: 'line', of: (row: Row) => String(row.line), right: true };
+  printFound('Payments', payments, [
+    line,
+    { title: 'day', of: ({ day = '' }) => day },
+    {
+      title: 'amount',
+      of: ({ amount = '0' }) => formatMoney(BigInt(amount), actor.scale),
+      right: true,
+    },
+    { title: 'home', of: ({ account = '' }) => names.get(account) ?? '' },
+    { title: 'account', of: ({ account = '' }) => account },
+    {
+      title: 'state',
+      of: ({ state, issuedAs }) => (issuedAs ? `${state}, as "${issuedAs}"` : state),
+    },
+  ]);
+  printTable(
+    'Not issued',
+    rows.filter(({ reason }) => reason),
+    [
+      line,
+      { title: 'state', of: ({ state }) => state },
+      { title: 'reason', of: ({ reason = '' }) => reason },
+    ],
+  );
+  const unlisted = skipped.filter(({ reason }) => !reason).length;
+  if (unlisted > 0) printLine(`${unlisted} more: outgoing`);
 }

@@ -87,7 +87,7 @@ export function payItems(register: Register, entry: Entry, items: readonly [Item
   } satisfies Outcome;
 }
 
-/** Counts as `busbar points topups` does, so that each finds what the other issued. */
+/** Its position among the equal payments of its day identifies it on the chain (identity.ts). */
 export function bookTopup(register: Register, entry: Entry, account: string, isByHand: 0 | 1) {
   const taken = register.all<{ position: number }>(
     'SELECT position FROM bank_entries WHERE (day, cents, account, isByHand) = (?, ?, ?, ?)',

@@ -74,19 +74,19 @@ const SPELLINGS: readonly ((payment: HomePayment) => readonly string[])[] = [
   ({ day }) => listReleasedSpellings(day),
 ];
 
-/** Whether the chain has an issue for such a payment under a day up to `days` earlier or later. */
-export function isIssuedNearby(
-  payment: HomePayment,
-  history: Pick<IssueHistory, 'times'>,
-  days: number,
-): boolean {
-  const shifts = Array.from({ length: 2 * days + 1 }, (_, at) => at - days).filter(Boolean);
-  return shifts.some((shift) => {
-    const day = new Date(parseDay(payment.day) + shift * DAY_MS).toISOString().slice(0, 10);
-    const reference = toHex(utf8ToBytes(`bank ${day} 1`));
-    return history.times.has(formatKey({ kind: 'issue', ...payment, reference }));
-  });
+export interface BankIssue extends Pick<HomePayment, 'account' | 'amount' | 'day'> {
+  readonly position: number;
 }
+
+/** The issues for payments that quoted their household's reference. */
+export const listBankIssues = ({ times }: Pick<IssueHistory, 'times'>): BankIssue[] =>
+  [...times.keys()].flatMap((key) => {
+    const [kind, account = '', amount = '', reference = ''] = key.split(' ');
+    const text = Buffer.from(reference, 'hex').toString();
+    const [, day, position] = /^bank (\d{4}-\d\d-\d\d) (\d{1,9})$/.exec(text) ?? [];
+    if (kind !== 'issue' || day === undefined) return [];
+    return { account, amount: BigInt(amount), day, position: Number(position) };
+  });
 
 /** Gives each payment its issue, and matches each issue on the chain to one payment at most. */
 export function identifyPayments<P extends HomePayment>(

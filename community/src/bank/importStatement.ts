@@ -39,6 +39,7 @@ import {
   isProposed,
   openBankFile,
   type Report,
+  type ReportedEntry,
   readBankFile,
 } from './statementFile.js';
 import { admitStatement } from './tableStatements.js';
@@ -49,6 +50,8 @@ export interface ImportOptions extends FileOptions {
   readonly homes: Homes;
   /** The operator says that an account which the register does not know is the community's. */
   readonly isOwnAccount?: boolean | undefined;
+  /** Learns which stored entry stands for each one of the community's accounts. */
+  readonly onEntry?: (reported: ReportedEntry, id: number) => void;
 }
 
 const COUNTS = [
@@ -96,8 +99,8 @@ function findAccount(register: Register, report: Report, isOwn: boolean): OwnAcc
   return isAccepted ? openOwnAccount(register, report.accounts[0] ?? '') : undefined;
 }
 
-/** Returns the ids of the single payments; 0 for one of a day that retention has deleted. */
-function storeReport(register: Register, { head, entries }: Report, account: OwnAccount): number[] {
+/** Returns the ids of each entry and of its payments; 0 on a day that retention has deleted. */
+function storeReport(register: Register, { head, entries }: Report, account: OwnAccount) {
   const bankAccount = account.id;
   const isKept =
     head !== undefined &&
@@ -105,17 +108,18 @@ function storeReport(register: Register, { head, entries }: Report, account: Own
     admitStatement(register, bankAccount, head);
   const statement = isKept ? saveStatement(register, bankAccount, head) : undefined;
   const dayOpenings = new Map<number, bigint | undefined>();
-  return entries.flatMap(({ whole, parts }, place) => {
+  return entries.map((reported, place) => {
+    const { whole, parts } = reported;
     const priorCents = head?.balances[place];
     if (!dayOpenings.has(whole.day)) dayOpenings.set(whole.day, priorCents);
-    if (whole.day < account.keptFromDay) return 0;
+    if (whole.day < account.keptFromDay) return { reported, id: 0, payments: [0] };
     const dayOpeningCents = dayOpenings.get(whole.day);
     const { entryId: recordId, day: recordDay } = whole;
     const record = isKept && { statement, recordId, recordDay, dayOpeningCents, priorCents };
     const origin: Origin = { bankAccount, ...record };
     const parent = saveEntry(register, { ...whole, ...origin });
-    if (parts.length === 0) return parent;
-    return parts.map((part) => saveEntry(register, { ...part, bankAccount, parent }));
+    const ids = parts.map((part) => saveEntry(register, { ...part, bankAccount, parent }));
+    return { reported, id: parent, payments: ids.length === 0 ? [parent] : ids };
   });
 }
 
@@ -129,9 +133,14 @@ function matchNewEntry(register: Register, entry: Entry, match: Matcher): Outcom
   return outcome;
 }
 
-function recordReport(register: Register, report: Report, account: OwnAccount, match: Matcher) {
+interface Recording extends Pick<ImportOptions, 'onEntry'> {
+  readonly account: OwnAccount;
+  readonly match: Matcher;
+}
+
+function recordReport(register: Register, report: Report, { account, match, onEntry }: Recording) {
   const lastId = register.get<{ id?: number }>('SELECT max(id) AS id FROM bank_entries')?.id ?? 0;
-  const payments = storeReport(register, report, account);
+  const stored = storeReport(register, report, account);
   const repeated = mergeReports(register, listEntries(register, 'id > ? ORDER BY id', lastId));
   const changed = new Set<number>();
   postEntries(register, (entry) => {
@@ -139,6 +148,8 @@ function recordReport(register: Register, report: Report, account: OwnAccount, m
     return matchNewEntry(register, entry, match);
   });
   for (const id of matchWaitingEntries(register, match)) changed.add(id);
+  for (const { reported, id } of stored) onEntry?.(reported, repeated.get(id) ?? id);
+  const payments = stored.flatMap((one) => one.payments);
   return payments.map((added): ImportCount => {
     const id = repeated.get(added) ?? added;
     const state = id === added || changed.has(id) ? findEntry(register, id)?.state : undefined;
@@ -222,7 +233,8 @@ export function recordFile(
   const read = reports.flatMap((report): ImportCount[] => {
     const account = findAccount(register, report, options.isOwnAccount === true);
     const skips = report.leftOut.flatMap(countLeftOut);
-    if (account !== undefined) return [...recordReport(register, report, account, match), ...skips];
+    if (account !== undefined)
+      return [...recordReport(register, report, { ...options, account, match }), ...skips];
     otherAccounts.add(report.accounts[0] ?? '');
     return [...report.entries, ...skips].map(() => 'otherAccount');
   });

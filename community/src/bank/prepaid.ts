@@ -12,8 +12,9 @@ import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
 import { type Actor, bytesOf } from '../../../operator/src/signing/submit.js';
-import { type Entry, listEntries, saveOutcome } from './entries.js';
-import { isIssuedNearby } from './identity.js';
+import { findEarlierIssue } from './earlierIssues.js';
+import { type Entry, listEntries, type Outcome, saveOutcome, updateEntry } from './entries.js';
+import { identifyPayments, listBankIssues } from './identity.js';
 import { hasWithdrawnPayment } from './imports.js';
 import type { ImportOptions } from './importStatement.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
@@ -22,8 +23,8 @@ import { listPayouts, type Payout, listPayoutsSince } from './payoutRequests.js'
 import { computeUnitsPerCent, postRecentChanges } from './pointLedger.js';
 import { listPointsDue } from './pointsDue.js';
 import { MAX_SHIFT_DAYS } from './repeats.js';
-import { type Audit, type PointChange, submitChanges } from './submitChanges.js';
-import { issueTopups, planTopups } from './topups.js';
+import { type Audit, type PointChange, submitChanges, type Teller } from './submitChanges.js';
+import { issueTopups, readIssueHistory } from './topups.js';
 import { type Tally, tally } from './summary.js';
 import { checkStatementsApproved } from './mailedStatements.js';
 import { matchWaitingEntries } from './match.js';
@@ -43,89 +44,127 @@ export async function readChainFacts(client: RpcClient): Promise<Omit<ImportOpti
   return { currency: money.currency, homes };
 }
 
-function markIssued({ register }: Office, { id }: Entry): void {
+function markIssued(register: Register, { id }: Entry): void {
   register.transact(() =>
     register.run("UPDATE bank_entries SET state = 'issued' WHERE id = ?", id),
   );
 }
 
-/** Lists a top-up for the operator if its home holds that many points without a payment. */
-function holdTopup(register: Register, { id, member, cents }: Entry): boolean {
-  return register.transact(() => {
-    const unpaid = listPointsDue(register).find((one) => one.member === (member ?? 0));
-    // A withdrawn file may have been read with another amount.
-    const leastCents = hasWithdrawnPayment(register, member) ? 1n : cents;
-    if ((unpaid?.cents ?? 0n) < leastCents) return false;
-    reverseAssignment(register, id);
-    saveOutcome(register, id, { state: 'unmatched', reason: 'issued', member });
-    return true;
-  });
+export type Cashier = Teller & { readonly register: Register };
+
+/** What the chain says about these due top-ups. Throws HISTORY_PRUNED. */
+export async function readTopupFacts({ actor, register }: Cashier, entries: readonly Entry[]) {
+  const days = entries.map(({ day }) => formatDay(day));
+  const audit = await readIssueHistory(actor, days, { allowsExpired: true });
+  // The ledger has to show whether a withdrawn file has left points without a payment.
+  if (entries.some(({ member }) => hasWithdrawnPayment(register, member)))
+    await postRecentChanges(actor.client, register, audit.fromMs);
+  return {
+    audit,
+    keptDay: await fetchFirstWholeDay(actor.client, 'UTC'),
+    issues: { all: listBankIssues(audit), unitsPerCent: computeUnitsPerCent(actor.parameters) },
+  };
 }
 
-/** Lists a top-up for the operator if its issue could be in a block that has expired. */
-function holdExpired(register: Register, entry: Entry, keptDay: number): boolean {
-  const { id, member, day, reason } = entry;
-  if (reason === 'unissued' || day - MAX_SHIFT_DAYS >= keptDay) return false;
-  register.transact(() => {
-    reverseAssignment(register, id);
-    saveOutcome(register, id, { state: 'unmatched', reason: 'expired', member });
-  });
-  return true;
+interface TopupFacts extends Awaited<ReturnType<typeof readTopupFacts>> {
+  /** How the file spells the date of an entry, by its id. */
+  readonly dateCells?: ReadonlyMap<number, string>;
 }
 
-/** Marks the due top-ups that the chain has already, and returns the plan for the others. */
-export async function markIssuedTopups(office: Office) {
-  // A tie's limit can refuse its payment, which must not hold up those of members.
-  const entries = listEntries(office.register, "state = 'due' ORDER BY member IS NULL, day, id");
-  if (entries.length === 0) return undefined;
-  const actor = await office.openCentre();
+type Doubt = Required<Pick<Outcome, 'reason'>> & Pick<Entry, 'twin'>;
+
+/** Why a top-up that the chain lacks under its own reference may have become points even so. */
+function findDoubt(register: Register, entry: Entry, facts: TopupFacts): Doubt | undefined {
+  const { reason, day, member } = entry;
+  if (reason === 'unissued') return undefined;
+  if (day - MAX_SHIFT_DAYS < facts.keptDay) return { reason: 'expired' };
+  if (reason === 'chosen') return undefined;
+  const earlier = findEarlierIssue(register, entry, facts.issues);
+  if (earlier?.known !== undefined) return { reason: 'repeat', twin: earlier.known.id };
+  // A withdrawn file may have been read with any other day or amount.
+  const isUnpaid =
+    hasWithdrawnPayment(register, member) &&
+    listPointsDue(register).some((one) => one.member === (member ?? 0) && one.cents > 0n);
+  return earlier !== undefined || isUnpaid ? { reason: 'issued' } : undefined;
+}
+
+/**
+ * Inside the caller's transaction. Marks the due top-ups that the chain has already, and lists the
+ * doubtful ones for the operator. The plan has all but these.
+ */
+export function planTopups(register: Register, entries: readonly Entry[], facts: TopupFacts) {
   const payments = entries.map((entry) => ({
     entry,
     account: entry.account ?? '',
     position: entry.position,
     isByHand: entry.isByHand === 1,
-    amount: entry.cents * computeUnitsPerCent(actor.parameters),
+    amount: entry.cents * facts.issues.unitsPerCent,
     day: formatDay(entry.day),
-    dateCell: '',
+    dateCell: facts.dateCells?.get(entry.id) ?? '',
   }));
-  const plan = await planTopups(actor, payments, { allowsExpired: true });
-  const keptDay = await fetchFirstWholeDay(actor.client, 'UTC');
-  const issued = plan.found.filter(({ issuedAs }) => issuedAs !== undefined);
-  for (const { payment } of issued) markIssued(office, payment.entry);
-  const open = plan.found.filter(
-    ({ issuedAs, payment }) =>
-      issuedAs === undefined && !holdExpired(office.register, payment.entry, keptDay),
+  const found = identifyPayments(payments, facts.audit).filter(
+    ({ payment: { entry }, issuedAs }) => {
+      if (issuedAs !== undefined) markIssued(register, entry);
+      const doubt = issuedAs === undefined ? findDoubt(register, entry, facts) : undefined;
+      if (doubt === undefined) return true;
+      const { reason, twin } = doubt;
+      reverseAssignment(register, entry.id);
+      updateEntry(register, entry.id, { twin });
+      saveOutcome(register, entry.id, { state: 'unmatched', reason, member: entry.member });
+      return false;
+    },
   );
-  // A command's file, or a withdrawn one, may have given it another day.
-  const doubtful = open.filter(
-    ({ payment }) =>
-      payment.entry.reason !== 'chosen' &&
-      payment.entry.reason !== 'unissued' &&
-      (isIssuedNearby(payment, plan.audit, MAX_SHIFT_DAYS) ||
-        hasWithdrawnPayment(office.register, payment.entry.member)),
-  );
-  // Whoever issued them may have had no register, or was interrupted.
-  if (issued.length + doubtful.length > 0)
-    await postRecentChanges(actor.client, office.register, plan.audit.fromMs);
-  const held = doubtful.filter(({ payment }) => holdTopup(office.register, payment.entry));
-  const found = open.filter((one) => !held.includes(one));
-  return { actor, plan: { ...plan, found }, openCount: found.length };
+  const openCount = found.filter(({ issuedAs }) => issuedAs === undefined).length;
+  return { audit: facts.audit, found, openCount, hasEarlier: openCount < entries.length };
 }
 
-/** Returns how many were issued now. Throws NOT_READY while a mailed statement is unapproved. */
+export type DuePlan = ReturnType<typeof planTopups>;
+
+/** Whoever issued the earlier top-ups may have had no register, or was interrupted. */
+export async function postEarlierIssues(
+  { actor, register }: Cashier,
+  plan: DuePlan,
+): Promise<void> {
+  if (plan.hasEarlier) await postRecentChanges(actor.client, register, plan.audit.fromMs);
+}
+
+/** Marks the due top-ups that the chain has already, and returns the plan for the others. */
+export async function markIssuedTopups({ register, openCentre }: Office) {
+  // A tie's limit can refuse its payment, which must not hold up those of members.
+  const entries = listEntries(register, "state = 'due' ORDER BY member IS NULL, day, id");
+  if (entries.length === 0) return undefined;
+  const cashier = { actor: await openCentre(), register };
+  const facts = await readTopupFacts(cashier, entries);
+  const plan = register.transact(() => planTopups(register, entries, facts));
+  await postEarlierIssues(cashier, plan);
+  return { cashier, plan };
+}
+
+/** Throws NOT_READY while a mailed statement is unapproved. */
+export async function issuePlanned(
+  cashier: Cashier,
+  plan: DuePlan,
+  onIssued: (entry: Entry) => void,
+): Promise<void> {
+  checkStatementsApproved(cashier.register);
+  await issueTopups(cashier, plan, ({ entry }) => {
+    markIssued(cashier.register, entry);
+    onIssued(entry);
+  });
+}
+
+/** Returns how many were issued now. Throws as `issuePlanned`. */
 export async function issueDueTopups(office: Office): Promise<number> {
   const due = await markIssuedTopups(office);
   if (due === undefined) return 0;
-  const { actor, plan, openCount } = due;
-  checkStatementsApproved(office.register);
+  const { cashier, plan } = due;
   let done = 0;
-  await issueTopups({ actor, register: office.register }, plan, ({ entry }) => {
-    markIssued(office, entry);
+  await issuePlanned(cashier, plan, () => {
     done++;
-    office.onProgress?.('issue', done, openCount);
+    office.onProgress?.('issue', done, plan.openCount);
   });
   // Another process may have issued some of them meanwhile.
-  if (done < openCount) await markIssuedTopups(office);
+  if (done < plan.openCount) await markIssuedTopups(office);
   return done;
 }
 

@@ -38,7 +38,7 @@ import { listOwnIbans } from './ownAccounts.js';
 import type { StatementHead } from './statementChain.js';
 
 export interface ReportedEntry {
-  readonly whole: Transaction;
+  readonly whole: Transaction & { readonly line: number };
   /** Empty for a single payment. */
   readonly parts: readonly Transaction[];
 }

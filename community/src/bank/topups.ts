@@ -3,16 +3,8 @@ import { DAY_MS } from '../../../core/src/time.js';
 import { parseDay } from '../../../formats/src/bank/date.js';
 import type { Actor } from '../../../operator/src/signing/submit.js';
 import type { Register } from '../register/database.js';
-import {
-  type HomePayment,
-  type IdentifiedPayment,
-  identifyPayments,
-  isIssuedNearby,
-  type IssueHistory,
-  SEARCH_MARGIN_MS,
-} from './identity.js';
+import { type IdentifiedPayment, type IssueHistory, SEARCH_MARGIN_MS } from './identity.js';
 import { fetchChanges, postChanges } from './pointLedger.js';
-import { MAX_SHIFT_DAYS } from './repeats.js';
 import {
   type Audit,
   createClock,
@@ -48,30 +40,7 @@ export interface TopupPlan<P> {
   readonly found: readonly IdentifiedPayment<P>[];
 }
 
-/** Finds out which bank payments the chain has issued already. Throws HISTORY_PRUNED. */
-export async function planTopups<P extends HomePayment>(
-  actor: Actor,
-  payments: readonly P[],
-  options: { readonly allowsExpired?: boolean } = {},
-): Promise<TopupPlan<P>> {
-  const audit = await readIssueHistory(
-    actor,
-    payments.map(({ day }) => day),
-    options,
-  );
-  return { audit, found: identifyPayments(payments, audit) };
-}
-
-/** The open payments that equal an issue of a nearby day, which no other payment accounts for. */
-export function listDoubtfulTopups<P extends HomePayment>({ audit, found }: TopupPlan<P>): P[] {
-  const times = new Map(audit.times);
-  for (const { change } of found) times.delete(formatKey(change));
-  return found.flatMap(({ payment, issuedAs }) =>
-    issuedAs === undefined && isIssuedNearby(payment, { times }, MAX_SHIFT_DAYS) ? [payment] : [],
-  );
-}
-
-/** Issues the others. */
+/** Issues the payments that have no issue yet. */
 export async function issueTopups<P>(
   teller: Teller,
   { audit, found }: TopupPlan<P>,

@@ -17,6 +17,9 @@ const CHECKPOINT_AGAIN_MS = 20;
 
 const FREE_AGAIN_MS = 25;
 
+/** SQLite's name for a database without a file. */
+export const IN_MEMORY = ':memory:';
+
 /** `undefined` is stored as NULL. */
 export type SqlValue = string | number | bigint | Uint8Array | null | undefined;
 
@@ -155,7 +158,7 @@ export class Register {
   /** All of `work` is on disk afterwards, or none of it. Calls may nest. Not for promises. */
   transact<Result>(work: () => Result): Result {
     const result = this.#enclose('BEGIN IMMEDIATE', work);
-    writtenDirs.add(this.dir);
+    if (this.#path !== IN_MEMORY) writtenDirs.add(this.dir);
     if (this.#depth === 0) this.afterWrite();
     return result;
   }
@@ -293,7 +296,7 @@ export class Register {
     if (!this.#database.isOpen) return;
     this.#statements.clear();
     this.#database.close();
-    handOverRegister(this.dir);
+    if (this.#path !== IN_MEMORY) handOverRegister(this.dir);
   }
 
   #enclose<Result>(begin: string, work: () => Result): Result {

@@ -1,9 +1,8 @@
-// Which columns of a bank statement state the direction, status and currency of its payments.
-// checks.ts applies them to a row.
-import { ProtocolError } from '../../../core/src/errors.js';
+// Which columns of a bank's export state the direction and the currency of its payments, as far as
+// titles and cells show it. propose.ts builds on that.
 import { splitAmount } from '../table/amount.js';
 import { findCurrencyInName, isCurrencyCode } from './currency.js';
-import { type BankTable, findNamedColumn } from './table.js';
+import type { BankRows } from './mapping.js';
 import {
   CREDIT_COLUMNS,
   CURRENCY_COLUMN,
@@ -14,50 +13,27 @@ import {
   normalise,
   OUTGOING,
   PAYER_NAME_COLUMNS,
-  REMARK_COLUMNS,
   STATUS_COLUMNS,
   TYPE_COLUMNS,
 } from './vocabulary.js';
 
+interface BankTable extends BankRows {
+  /** Of the columns: normalised, and without a currency. */
+  readonly names: readonly string[];
+  readonly amountIndex: number;
+  readonly dateIndex: number;
+}
+
 /** Columns are given by their index. */
 export interface Columns {
-  /** From `--only`: the accepted values of a column, in lower case. */
-  readonly filters: ReadonlyMap<number, ReadonlySet<string>>;
   readonly direction: readonly number[];
   /** In a file without signs: other columns that may be what tells incoming from outgoing. */
   readonly possibleDirection: readonly number[];
-  readonly debit: readonly number[];
-  readonly status: readonly number[];
-  /** The bank's own words for the kind of a booking. */
-  readonly remarks: readonly number[];
   readonly currency: readonly number[];
-  /** What the name of the amount column, or else the preamble, states for all rows. */
-  readonly fileCurrency: string | undefined;
 }
 
-/** The column that the value of `option` names. Throws USAGE. */
-export function requireColumn(table: BankTable, option: string, name: string): number {
-  const index = findNamedColumn(table.header, name);
-  if (index >= 0) return index;
-  throw new ProtocolError('USAGE', `${option}: ${table.file} has no column "${name}"`);
-}
-
-function readFilters(table: BankTable, only: readonly string[]): Columns['filters'] {
-  const filters = new Map<number, Set<string>>();
-  for (const text of only) {
-    const [, name, value = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
-    if (name === undefined)
-      throw new ProtocolError('USAGE', '--only: expected COLUMN=VALUE, such as Status=Booked');
-    const index = requireColumn(table, '--only', name);
-    filters.set(index, (filters.get(index) ?? new Set()).add(value.trim().toLowerCase()));
-  }
-  return filters;
-}
-
-/** Throws USAGE for an `--only` that does not fit the file. */
-export function classifyColumns(table: BankTable, only: readonly string[]): Columns {
+export function classifyColumns(table: BankTable): Columns {
   const { names, rows, amountIndex, dateIndex } = table;
-  const filters = readFilters(table, only);
   const values = names.map(() => new Set<string>());
   for (const { cells } of rows)
     for (const [index, cell] of cells.entries()) if (cell !== '') values[index]?.add(cell);
@@ -66,7 +42,7 @@ export function classifyColumns(table: BankTable, only: readonly string[]): Colu
       const cells = [...(values[index] ?? [])];
       return index !== dateIndex && cells.length > 0 && test(names[index] ?? '', cells);
     });
-  const isUndecided = (index: number): boolean => !filters.has(index) && index !== amountIndex;
+  const isUndecided = (index: number): boolean => index !== amountIndex;
   const direction = select((name) => DIRECTION_COLUMNS.has(name));
   const debit = select((name) => DEBIT_COLUMNS.has(name));
   const hasDirection =
@@ -78,19 +54,11 @@ export function classifyColumns(table: BankTable, only: readonly string[]): Colu
       CURRENCY_COLUMN.test(name) || (!TYPE_COLUMNS.has(name) && cells.every(isCurrencyCode)),
   );
   return {
-    filters,
     direction: direction.filter(isUndecided),
     possibleDirection: hasDirection ? [] : select(mayBeDirection).filter(isUndecided),
-    debit,
-    status: select((name) => STATUS_COLUMNS.has(name)).filter(isUndecided),
-    remarks: select(isRemarkColumn).filter(isUndecided),
     currency: keepCurrenciesOfAmount(table, currency),
-    fileCurrency: findFileCurrency(table),
   };
 }
-
-const isRemarkColumn = (name: string): boolean =>
-  REMARK_COLUMNS.has(name) || TYPE_COLUMNS.has(name) || DIRECTION_COLUMNS.has(name);
 
 /** A column of types, of one- or two-letter flags, or of single words under a name like "A/B". */
 function mayBeDirection(name: string, cells: readonly string[]): boolean {
@@ -113,6 +81,7 @@ function keepCurrenciesOfAmount(table: BankTable, found: readonly number[]): rea
   return found.filter((index) => !FOREIGN_COLUMN.test(readName(index)));
 }
 
+/** What the title of the amount, or else the preamble, states for all rows. */
 export function findFileCurrency({
   header,
   amountIndex,

@@ -35,21 +35,23 @@ function listSpellings(code: string): readonly string[] {
   return [code, ...symbols, ...(ALIASES[code] ?? [])].map(toKey);
 }
 
-/**
- * A test for the currency of the chain. A genesis file may give it any name, such as "points",
- * or leave it at the default; `option` then says which currency the bank account holds. Throws
- * USAGE.
- */
-export function createCurrencyTest(ofChain: string, option?: string): (text: string) => boolean {
+/** A test for the currency of the chain. A genesis file may give it any name, such as "points". */
+export function createCurrencyTest(ofChain: string): (text: string) => boolean {
   const name = toKey(ofChain);
-  const own = CODES.has(name)
+  const code = CODES.has(name)
     ? name
-    : Object.keys(ALIASES).find((code) => listSpellings(code).includes(name));
-  const code = option === undefined ? own : toKey(option);
-  if (code !== undefined && !CODES.has(code))
+    : Object.keys(ALIASES).find((one) => listSpellings(one).includes(name));
+  const spellings = new Set(code === undefined ? [name] : listSpellings(code));
+  return (text) => spellings.has(toKey(text));
+}
+
+/** `option` names the bank account's currency where the chain's name is no guide. Throws USAGE. */
+export function selectCurrency(ofChain: string, option: string | undefined): string {
+  if (option === undefined) return ofChain;
+  const [name, code] = [toKey(ofChain), toKey(option)];
+  if (!CODES.has(code))
     throw new ProtocolError('USAGE', '--currency: expected an ISO 4217 code, such as EUR');
   if (CODES.has(name) && name !== GENESIS_DEFAULT && code !== name)
     throw new ProtocolError('USAGE', `--currency: this chain uses ${name}; nothing is converted`);
-  const spellings = new Set(code === undefined ? [name] : listSpellings(code));
-  return (text) => spellings.has(toKey(text));
+  return code;
 }

@@ -25,7 +25,7 @@ import {
   proposeSummaryRows,
 } from './propose.js';
 import { hasSummaryLabel, listSummaryRows, looksLikePayment } from './summaryRows.js';
-import { readHeader, refuseOtherFormats } from './table.js';
+import { hasKnownTitles, refuseOtherFormats } from './table.js';
 
 export interface BankExport extends BankRows {
   readonly mapping: BankMapping;
@@ -120,7 +120,7 @@ function rateTable({ head }: Table): number {
 function findMatch(tables: readonly Table[], options: ExportOptions): Match | undefined {
   const line = options.mapping?.headerLine;
   const isWanted = (row: Row): boolean => (line ?? row.line) === row.line;
-  const titled = findHeader(tables, (row) => Number(isWanted(row) && !!readHeader(row, {})));
+  const titled = findHeader(tables, (row) => Number(isWanted(row) && hasKnownTitles(row)));
   // The earliest header counts, because a payer's text further down can imitate one.
   const candidates = tables
     .flatMap((table) => [NO_HEADER, ...table.head].map((header) => ({ table, header })))
@@ -211,7 +211,7 @@ export function openExport(file: string, bytes: Uint8Array, options: ExportOptio
       other.sheet !== table.sheet &&
       other.head
         .slice(0, -1)
-        .some((row) => readHeader(row, {}) || `${row.cells}` === `${header.cells}`),
+        .some((row) => hasKnownTitles(row) || `${row.cells}` === `${header.cells}`),
   );
   const sheet = rival ? undefined : table.sheet;
   const place = { headerLine: header.line, separator: table.separator, sheet };

@@ -227,7 +227,7 @@ function readTitles(table: BankRows, all: readonly Column[], mayGuess: boolean):
   const amounts = findAmounts(all, rows, mayGuess);
   for (const [index, role] of amounts) assign(role, index);
   const [names, amountIndex] = [all.map(({ name }) => name), amounts[0]?.[0] ?? -1];
-  const found = classifyColumns({ ...table, names, dateIndex, amountIndex }, []);
+  const found = classifyColumns({ ...table, names, dateIndex, amountIndex });
   const hasSides = amounts.some(([index, role]) => index >= 0 && role !== 'amount');
   assign('direction', ...proposeDirections(all, found, hasSides));
   for (const { index, name, cells } of all.filter(isOfBank)) {
@@ -249,7 +249,7 @@ function findCurrencyColumn(table: BankRows, all: readonly Column[], columns: Ro
   const amountIndex = AMOUNT_ROLES.map((role) => columns.indexOf(role)).find((at) => at >= 0) ?? -1;
   if (findCurrencyInName(header.cells[amountIndex] ?? '') !== undefined) return -1;
   const [names, dateIndex] = [all.map(({ name }) => name), columns.indexOf('date')];
-  const { currency } = classifyColumns({ ...table, names, dateIndex, amountIndex }, []);
+  const { currency } = classifyColumns({ ...table, names, dateIndex, amountIndex });
   const distance = ({ index }: Column): number => Math.abs(index - amountIndex - 0.25);
   // A currency that has been withdrawn has a code that is no longer known.
   const hasCodes = (one: Column): boolean =>

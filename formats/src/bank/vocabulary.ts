@@ -1,5 +1,5 @@
 // The column names and cell values that banks use in their CSV exports, in the form that
-// `normalise` gives them. What follows from them is decided in columns.ts and checks.ts.
+// `normalise` gives them. What follows from them is decided in columns.ts and propose.ts.
 import { words } from '../table/wordList.js';
 
 /** Lower case, without accents, a unit in brackets, or punctuation other than the slash. */
