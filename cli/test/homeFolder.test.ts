@@ -1,7 +1,15 @@
 // What the commands of a home make of its folder: terms that its program can read, and keys that
 // come back although no node answers at first.
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -9,9 +17,10 @@ import { after, test } from 'node:test';
 import { invitationFile } from '../../rpc/src/client/inviting.js';
 import { toHex } from '../../core/src/bytes.js';
 import { INVITATION, RECOVERY } from '../../core/src/joining.js';
-import { writeKeys } from '../../home/src/folder/keys.js';
+import { makeKeys, readKeys, writeKeys } from '../../home/src/folder/keys.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import { readSettings, writeSettings } from '../../home/src/folder/settings.js';
+import { derivePassphrase } from '../../home/src/recovery/file.js';
 import { openDoor } from '../../home/src/serve/door.js';
 import { FakeView } from '../../node/test/fakeView.js';
 import { person, testGenesis } from '../../state/test/harness.js';
@@ -189,6 +198,33 @@ test('who mistypes is asked again, and a home is called as it was invited', asyn
   assert.equal(said.match(/drawn from the grid, as your meter shows it, in kWh: /g)?.length, 2);
   const recovery = readdirSync(root).find((name) => name.startsWith('typed-recovery')) ?? '';
   assert.match(readFileSync(join(root, recovery), 'utf8'), /^Recovery file of Bea, the home in /);
+});
+
+test('the recovery file of a join gives the keys only for its passphrase', async () => {
+  const { chainId } = new FakeView(testGenesis(['ann'])).chain;
+  const chain = { chainId, checkpoint: { height: 0n, hash: chainId }, nodes: [] };
+  const expiresMs = BigInt(Date.now() + 60_000);
+  const invitation = INVITATION.print({ ...chain, secret: person('one time').seed, expiresMs });
+  const dir = join(root, 'lost');
+  await run('join', invitation, '--simulated', '--dir', dir);
+  const file = join(root, readdirSync(root).find((name) => name.startsWith('lost-recovery')) ?? '');
+  assert.equal(RECOVERY.read(readFileSync(file, 'utf8')), undefined);
+  const [target, passphraseFile] = [join(root, 'found'), join(root, 'passphrase.txt')];
+  const recover = (passphrase: string) => {
+    writeFileSync(passphraseFile, `${passphrase}\n`);
+    return run('recover', file, '--passphrase-file', passphraseFile, '--dir', target);
+  };
+  const passphrase = derivePassphrase(readKeys(dir));
+  for (const [typed, why] of [
+    ['', /needs its passphrase/],
+    [passphrase.slice(1), /typing error/],
+    [derivePassphrase(makeKeys()), /another home/],
+  ] as const) {
+    const { code, message } = await recover(typed);
+    assert.deepEqual([code, why.test(message), existsSync(target)], ['KEY_FILE', true, false]);
+  }
+  assert.match((await recover(passphrase.toLowerCase())).message, /names no node/);
+  assert.deepEqual(readKeys(target), readKeys(dir));
 });
 
 test('an owner turns trade with other regions off, and on again', async () => {

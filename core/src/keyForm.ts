@@ -121,7 +121,7 @@ export const passwordText = (password: string): string =>
 
 /** Of the 32 bytes that scrypt gives: what AES takes, and what proves the password. */
 export const cipherKeyOf = (derived: Uint8Array): Uint8Array => derived.slice(0, 16);
-const checksumOf = (derived: Uint8Array, message: Uint8Array): Uint8Array =>
+export const checksumOf = (derived: Uint8Array, message: Uint8Array): Uint8Array =>
   sha256(concatBytes(derived.subarray(16), message));
 
 /** Whether scrypt was given the right password, and the file is whole. */

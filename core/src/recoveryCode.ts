@@ -1,5 +1,5 @@
 // The code that opens the neighbours' copies of the register (docs/operators/backup.md): 128
-// random bits and a checksum, in the alphabet of bech32m.
+// random bits and a checksum, in the alphabet of bech32m. A home's passphrase has the same form.
 import { bech32m } from '@scure/base';
 
 export const RECOVERY_SECRET_BYTES = 16;

@@ -24,7 +24,7 @@ import type { Method } from '../../rpc/src/server/method.js';
 import { person } from '../../state/test/harness.js';
 import { until } from '../../test/support/until.js';
 import { readSecret } from '../src/alerts/settings.js';
-import { readKeys } from '../src/folder/keys.js';
+import { makeKeys, readKeys } from '../src/folder/keys.js';
 import { keepMeterNumber } from '../src/folder/meterNumber.js';
 import { homePaths } from '../src/folder/paths.js';
 import { readSettings } from '../src/folder/settings.js';
@@ -32,6 +32,7 @@ import { changeTerms, readTerms } from '../src/folder/terms.js';
 import { listSerialDevices } from '../src/meters/choices.js';
 import { secretIn } from '../src/meters/secret.js';
 import { MODBUS_MODELS } from '../src/meters/settings.js';
+import { derivePassphrase, parseRecoveryFile } from '../src/recovery/file.js';
 import { recoverHome } from '../src/recovery/recover.js';
 import { createRecoveryFile, readRecoveryState } from '../src/recovery/save.js';
 import { collectSettings } from '../src/recovery/settings.js';
@@ -243,21 +244,24 @@ test('a recovery file restores keys, settings and secrets, and gets outdated', a
   });
   keepMeterNumber(dir, '1ABC0012345678');
   assert.equal((await my('my_recovery', {})).savedAt, null);
-  await my('my_recovery_file', {});
+  const { passphrase } = await my('my_recovery_passphrase', {});
+  const other = { passphrase: derivePassphrase(makeKeys()) };
+  await assert.rejects(my('my_recovery_file', other), { code: 'KEY_FILE' });
+  await my('my_recovery_file', { passphrase });
   changeTerms(dir, { paused: true });
   assert.equal((await my('my_recovery', {})).isCurrent, true);
   changeTerms(dir, { buyUpTo: '0.25' });
   assert.equal((await my('my_recovery', {})).isCurrent, false);
-  const { text } = await my('my_recovery_file', {});
+  const { text } = await my('my_recovery_file', { passphrase });
   assert.equal((await my('my_recovery', {})).isCurrent, true);
 
   const target = join(community.dir, 'restored');
   // A restore that is cut short must not look finished.
   mkdirSync(homePaths(target).terms, { recursive: true });
-  await assert.rejects(recoverHome({ dir: target, text }));
+  await assert.rejects(recoverHome({ dir: target, text, passphrase }));
   assert.ok(!existsSync(homePaths(target).settings));
   rmSync(homePaths(target).terms, { recursive: true });
-  assert.deepEqual(await recoverHome({ dir: target, text }), {
+  assert.deepEqual(await recoverHome({ dir: target, text, passphrase }), {
     account: program.account,
     settings: 'restored',
   });
@@ -271,36 +275,41 @@ test('a recovery file restores keys, settings and secrets, and gets outdated', a
   assert.equal(secretIn(target, restored), 'token of the battery');
   assert.equal(statSync(join(target, restored)).mode & 0o077, 0);
   assert.equal(readRecoveryState(target).isCurrent, true);
-  await assert.rejects(recoverHome({ dir: target, text }), { code: 'CONFIG' });
+  await assert.rejects(recoverHome({ dir: target, text, passphrase }), { code: 'CONFIG' });
 });
 
 test('a file of a release, or one with damaged settings, still restores the keys', async () => {
-  const { text } = await my('my_recovery_file', {});
-  const keys = RECOVERY.read(text);
-  assert.ok(keys, 'a release finds the keys in a new file');
+  const { passphrase } = await my('my_recovery_passphrase', {});
+  const { text } = await my('my_recovery_file', { passphrase });
+  assert.equal(RECOVERY.read(text), undefined);
+  const { chain, keys } = parseRecoveryFile(text, passphrase) ?? assert.fail();
   const heading = 'Recovery file of Home 1, the home in home, on chain 1.';
-  const released = `${heading}\n\n${RECOVERY.print(keys)}\n`;
+  const released = `${heading}\n\n${RECOVERY.print({ ...chain, ...keys })}\n`;
   const packWith = (files: object): string => {
     const json = JSON.stringify({ ...collectSettings(dir), files });
     const block = deflateSync(json).toString('base64');
     return `${released}\n-----BEGIN BUSBAR HOME SETTINGS-----\n${block}`;
   };
-  const recover = async (name: string, given: string) =>
-    (await recoverHome({ dir: join(community.dir, name), text: given })).settings;
+  const recover = async (name: string, given: string, typed?: string) =>
+    (await recoverHome({ dir: join(community.dir, name), text: given, passphrase: typed }))
+      .settings;
   assert.equal(await recover('released', released), 'absent');
   assert.equal(readSettings(join(community.dir, 'released')).name, 'Home 1');
-  assert.equal(await recover('cut', text.slice(0, -200)), 'damaged');
+  assert.equal(await recover('cut', text.slice(0, -200), passphrase), 'damaged');
   assert.equal(
     await recover('paths', packWith({ '../escaped': 'x', 'strategy.mjs': 'x' })),
     'restored',
   );
+  const { isCurrent, isUnencrypted } = readRecoveryState(join(community.dir, 'paths'));
+  assert.deepEqual([isCurrent, isUnencrypted], [false, true]);
   assert.ok(!existsSync(join(community.dir, 'escaped')));
   assert.ok(!existsSync(homePaths(join(community.dir, 'paths')).strategy));
   const locked = join(community.dir, 'locked');
-  await recoverHome({ dir: locked, text, password: 'typed' });
+  await recoverHome({ dir: locked, text, passphrase, password: 'typed' });
   for (const wrong of [undefined, 'other'])
-    assert.throws(() => createRecoveryFile(locked, wrong), { code: 'KEY_FILE' });
-  assert.deepEqual(RECOVERY.read(createRecoveryFile(locked, 'typed').text)?.owner, keys.owner);
+    assert.throws(() => createRecoveryFile(locked, passphrase, wrong), { code: 'KEY_FILE' });
+  const again = createRecoveryFile(locked, passphrase, 'typed');
+  assert.deepEqual(parseRecoveryFile(again.text, passphrase)?.keys, keys);
   await assert.rejects(recover('nothing', 'a shopping list'), { code: 'FILE_FORMAT' });
   const named = { dir: join(community.dir, 'nothing'), text: '', file: 'list.txt' };
   await assert.rejects(recoverHome(named), { message: /^list.txt is/, data: { file: 'list.txt' } });

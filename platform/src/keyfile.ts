@@ -13,6 +13,7 @@ import { syncDirectory } from './directory.js';
 import { readTextFile } from './textFile.js';
 import {
   bytesIn,
+  checksumOf,
   cipherKeyOf,
   type EncryptedForm,
   encryptedFormOf,
@@ -51,13 +52,39 @@ function derive(password: string, salt: Uint8Array, n: number): Uint8Array {
 /** `password`: encrypted with scrypt N (default SCRYPT_N); 'plain': as text, for demos only. */
 export type Protection = 'plain' | { readonly password: string; readonly n?: number };
 
-function encrypted(key: StoredKey, password: string, n: number): EncryptedForm {
+function encrypt(plain: Uint8Array, password: string, n: number) {
   const salt = randomBytes(SALT_BYTES);
   const iv = randomBytes(IV_BYTES);
   const derived = derive(password, salt, n);
   const cipher = createCipheriv('aes-128-ctr', cipherKeyOf(derived), iv);
-  const message = concatBytes(cipher.update(key.secret), cipher.final());
-  return encryptedFormOf({ key, uuid: randomUUID(), n, salt, iv, derived, message });
+  const message = concatBytes(cipher.update(plain), cipher.final());
+  return { n, salt, iv, derived, message };
+}
+
+function decipher(derived: Uint8Array, iv: Uint8Array, message: Uint8Array): Uint8Array {
+  const opened = createDecipheriv('aes-128-ctr', cipherKeyOf(derived), iv);
+  return concatBytes(opened.update(message), opened.final());
+}
+
+const encrypted = (key: StoredKey, password: string, n: number): EncryptedForm =>
+  encryptedFormOf({ key, uuid: randomUUID(), ...encrypt(key.secret, password, n) });
+
+const CHECKSUM_BYTES = 32;
+
+/** Encrypts any bytes as a key file does its secret. Returns salt, IV, checksum and message. */
+export function encryptBytes(plain: Uint8Array, password: string, n: number): Uint8Array {
+  const { salt, iv, derived, message } = encrypt(plain, password, n);
+  return concatBytes(salt, iv, checksumOf(derived, message), message);
+}
+
+/** Undefined for a wrong password or a damaged message. The checksum does not cover the IV. */
+export function decryptBytes(bytes: Uint8Array, password: string, n: number) {
+  const ivEnd = SALT_BYTES + IV_BYTES;
+  const checksum = bytes.subarray(ivEnd, ivEnd + CHECKSUM_BYTES);
+  const message = bytes.subarray(ivEnd + CHECKSUM_BYTES);
+  const derived = derive(password, bytes.subarray(0, SALT_BYTES), n);
+  if (!equalBytes(checksumOf(derived, message), checksum)) return undefined;
+  return decipher(derived, bytes.subarray(SALT_BYTES, ivEnd), message);
 }
 
 /** Writes a new file, mode 0600, synced. Throws KEY_FILE where one exists already. */
@@ -131,9 +158,7 @@ function decrypt(path: string, file: EncryptedForm, password: string | undefined
   const { kdf, cipher } = file.crypto;
   const derived = derive(password, bytesIn(kdf.params.salt), kdf.params.n);
   if (!isOpenedBy(file, derived)) throw refuse(path, 'wrong password, or the file is damaged');
-  const iv = bytesIn(cipher.params.iv);
-  const opened = createDecipheriv('aes-128-ctr', cipherKeyOf(derived), iv);
-  return concatBytes(opened.update(bytesIn(cipher.message)), opened.final());
+  return decipher(derived, bytesIn(cipher.params.iv), bytesIn(cipher.message));
 }
 
 /** Throws KEY_FILE: missing, readable by others, damaged, plain without leave, wrong password. */

@@ -218,7 +218,8 @@ async function setUpMeter({ person, reader, meter }: Member): Promise<void> {
   const { page } = person;
   await person.see('You are admitted');
   await person.look('admitted');
-  assert.match(String(await reader.save('Save the recovery file')), /busbarhome1/);
+  assert.match(String(await reader.save('Save the recovery file')), /ENCRYPTED BUSBAR HOME KEYS/);
+  await reader.findField('I have written the passphrase down').check();
   await reader.press('Continue');
   await reader.see('Your first day');
   await reader.compare('day-steps', { parts: '.section:has(.checklist)', substitutes: TIMES });

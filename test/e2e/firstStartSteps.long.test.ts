@@ -57,6 +57,7 @@ const backupFile = join(root, 'old.backup');
 let session = '';
 let recoveryCode = '';
 let recoveryFile = '';
+let passphrase = '';
 
 async function open(launcher: TestLauncher): Promise<void> {
   await launcher.start([], { BUSBAR_HOMES_WAIT_MS: String(GENEROUS_MS) });
@@ -205,7 +206,7 @@ test('a household corrects its meter, and goes on waiting after a restart', { sk
   assert.deepEqual([request.digits, request.meter], [digits, '000000004711']);
   await callConsole('members_admit', { number: request.number, digits });
   await waitFor(home, ({ isDone }) => isDone);
-  recoveryFile = (await home.call('recoveryFile')).text;
+  ({ text: recoveryFile, passphrase } = await home.call('recoveryFile'));
   await finish(home, 'home');
   await assertRefused(spare.call('inspectInvitation', { invitation }), 'invitationUsed');
 });
@@ -250,9 +251,10 @@ test('a home that has moved out is set aside, and restored from its file', { ski
   assert.deepEqual(await home.call('setAside', SURE), NO_CHOICE);
   assert.ok(existsSync(join(home.dir, 'home.set-aside-1', 'home.json')));
   const restore = (given: object) =>
-    home.call('restoreHome', { recoveryFile, isOldMachineOff: true, ...given });
+    home.call('restoreHome', { recoveryFile, passphrase, isOldMachineOff: true, ...given });
   await assertRefused(restore({ isOldMachineOff: false }), 'oldMachine');
   await assertRefused(restore({ recoveryFile: recoveryFile.slice(0, 400) }), 'noRecoveryFile');
+  await assertRefused(restore({ passphrase: undefined }), 'passphrase');
   await restore({});
   await finish(home, 'home');
   assert.equal(readSettings(join(home.dir, 'home')).name, 'Number 1');

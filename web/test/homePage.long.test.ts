@@ -205,13 +205,14 @@ test("a roof's meter is set up, with help for a wrong field", { skip: noBrowser 
 test('a new alert is tested, and outdates the recovery file', { skip: noBrowser }, async (t) => {
   const web = await webServer();
   t.after(web.stop);
-  const download = async (): Promise<string> => {
+  const download = async () => {
     const [file] = await Promise.all([
       tab.waitForEvent('download'),
       press('Download the recovery file'),
     ]);
     await tab.getByText('is up to date').waitFor();
-    return readFileSync(await file.path(), 'utf8');
+    const passphrase = await tab.locator('.command code').innerText();
+    return { text: readFileSync(await file.path(), 'utf8'), passphrase };
   };
   await follow('Settings');
   await tab.getByText('no recovery file with your settings').waitFor();
@@ -232,7 +233,7 @@ test('a new alert is tested, and outdates the recovery file', { skip: noBrowser 
   await tab.getByText('Your recovery file is out of date').waitFor();
   await follow('Get a new one');
   const restored = join(community.dir, 'restored');
-  await recoverHome({ dir: restored, text: await download() });
+  await recoverHome({ dir: restored, ...(await download()) });
   assert.deepEqual(
     [readSettings(restored).meter.kind, readSettings(restored).alerts?.webhook?.as],
     ['poll', 'json'],

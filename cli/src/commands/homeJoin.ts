@@ -18,7 +18,11 @@ import { type ReadInvitation, readHomeInvitation } from '../../../home/src/join/
 import type { FirstReading, House } from '../../../home/src/join/request.js';
 import type { MeterSettings } from '../../../home/src/meters/settings.js';
 import { simulatedHome } from '../../../home/src/meters/simulated.js';
-import { formatKeyTag, formatRecoveryFile } from '../../../home/src/recovery/file.js';
+import {
+  derivePassphrase,
+  formatKeyTag,
+  formatRecoveryFile,
+} from '../../../home/src/recovery/file.js';
 import { meterNumberIn } from '../../../community/src/members/meterBinding.js';
 import { askForMeter } from '../meters/ask.js';
 import { energyIn, pointed, parsePower } from '../../../operator/src/arguments.js';
@@ -44,6 +48,9 @@ ${PRIVACY_NOTICE.join('\n')}
 Your keys are created on this computer. So that the home program can restart by itself after a power
 cut, you do not have to type a password for them. If you set one with --password-file, you must give
 it at every start. BUSBAR_PASSWORD_FILE only opens existing keys; it sets no password for new ones.
+
+The command writes an encrypted recovery file beside the home's directory, and at the end shows the
+passphrase that opens it. With --json, they are "recoveryFile" and "recoveryPassphrase".
 
 Examples:
   $ busbar home join invitation-1-anna-berg.txt
@@ -121,13 +128,16 @@ async function join(file: string, options: JoinOptions): Promise<void> {
   });
   // Its one-time key is of no use to anybody now.
   if (existsSync(file)) rmSync(file, { force: true });
-  if (options.json === true) return printJson({ account, dir });
+  const [recoveryFile, recoveryPassphrase] = [recoveryOf(dir, keys), derivePassphrase(keys)];
+  if (options.json === true) {
+    printDiagnostic(`${recoveryFile} opens only with "recoveryPassphrase": store the two apart`);
+    return printJson({ account, dir, recoveryFile, recoveryPassphrase });
+  }
   printLine(`Admitted as ${account}.`);
-  printLine(
-    `Store ${recoveryOf(dir, keys)} somewhere other than this computer. It restores your ` +
-      "home's keys,",
-  );
-  printLine('and anybody who has it can act for you.');
+  printLine(`Store ${recoveryFile} somewhere other than this computer.`);
+  printLine("It restores your home's keys, but only with this passphrase:");
+  printLine(`  ${recoveryPassphrase}`);
+  printLine('Write the passphrase down, and keep it apart from the file.');
   printLine(formatStartAdvice(options.dir));
 }
 
@@ -151,18 +161,18 @@ async function meterOf(options: JoinOptions, { number }: House): Promise<MeterSe
 const recoveryOf = (dir: string, keys: HomeKeys): string =>
   `${dir}-recovery-${formatKeyTag(keys)}.txt`;
 
-/** Those of the folder, or new ones. */
+/** Those of the folder, or new ones. Either way, their recovery file is written. */
 async function keysOf(
   { dir, name }: { readonly dir: string; readonly name: string },
   { chainId, checkpoint, nodes }: Invitation,
   options: JoinOptions,
 ): Promise<HomeKeys> {
-  if (hasKeys(dir)) return readKeys(dir, findHomePassword(dir, options));
-  const password = await findChosenPassword(options);
-  const keys = makeKeys();
+  const isNew = !hasKeys(dir);
+  const password = isNew ? await findChosenPassword(options) : findHomePassword(dir, options);
+  const keys = isNew ? makeKeys() : readKeys(dir, password);
   const { text } = formatRecoveryFile({ name, dir, keys, chain: { chainId, checkpoint, nodes } });
   writeText(recoveryOf(dir, keys), text, { mode: 0o600, flush: true });
-  writeKeys(dir, keys, password);
+  if (isNew) writeKeys(dir, keys, password);
   return keys;
 }
 

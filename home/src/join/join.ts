@@ -153,7 +153,8 @@ async function askOnce(
 async function findAnswering(links: readonly Link[]): Promise<Link> {
   for (const link of links.length > 1 ? links : [])
     if (await link.call('node_status', {}).catch(() => undefined)) return link;
-  return links[0] as Link;
+  if (links[0] !== undefined) return links[0];
+  throw new ProtocolError('FILE_FORMAT', 'the recovery file names no node: use a newer one');
 }
 
 /** The files of the folder, home.json last: with it the home has joined. */

@@ -8,13 +8,15 @@ import { explain } from '../../../messages/src/explanation.js';
 import { hasKeys, readKeys, writeKeys } from '../folder/keys.js';
 import { homePaths } from '../folder/paths.js';
 import { settleHome } from '../join/join.js';
-import { type ParsedRecovery, parseRecoveryFile, type Recovery } from './file.js';
+import { needsPassphrase, type ParsedRecovery, parseRecoveryFile, type Recovery } from './file.js';
 import { describeChain, recordSaved } from './save.js';
 import { type CheckedSettings, checkSettings, collectSettings, restoreFiles } from './settings.js';
 
 export interface RecoverOptions {
   readonly dir: string;
   readonly text: string;
+  /** Opens the text, unless a release up to 0.10.0 wrote it. */
+  readonly passphrase?: string | undefined;
   /** Where the text is from, for an error. */
   readonly file?: string;
   /** Encrypts new key files, or opens those of an earlier attempt; absent: none is typed. */
@@ -43,10 +45,10 @@ function addNodes(chain: Recovery['chain'], { parsed }: CheckedSettings): Recove
   return { ...chain, nodes: [...nodes, ...chain.nodes.filter(isNew)] };
 }
 
-/** Throws FILE_FORMAT, CONFIG, RPC_UNREACHABLE, NOT_ADMITTED, STORE_WRITE. */
+/** Throws FILE_FORMAT, KEY_FILE, CONFIG, RPC_UNREACHABLE, NOT_ADMITTED, STORE_WRITE. */
 export async function recoverHome(options: RecoverOptions): Promise<Recovered> {
   const { dir, text, file } = options;
-  const found = parseRecoveryFile(text);
+  const found = parseRecoveryFile(text, options.passphrase);
   if (found === undefined) {
     const why = explain('errors.homeRecovery.incomplete', { file: file ?? 'none' });
     throw new ExplainedError('FILE_FORMAT', why, file === undefined ? {} : { file });
@@ -66,6 +68,6 @@ export async function recoverHome(options: RecoverOptions): Promise<Recovered> {
   });
   if (checked === undefined)
     return { account, settings: found.settings === undefined ? 'absent' : 'damaged' };
-  recordSaved(dir, collectSettings(dir));
+  recordSaved(dir, collectSettings(dir), needsPassphrase(text));
   return { account, settings: 'restored' };
 }

@@ -179,6 +179,12 @@ const notice = z.object({
     .describe('further values of the newest one, by name'),
 });
 
+const keyPassword = z
+  .string()
+  .max(1000)
+  .describe('password of the keys, if they have one')
+  .optional();
+
 export const HOUSEHOLD_METHODS = {
   my_alerts: {
     scope: 'operate',
@@ -243,15 +249,23 @@ export const HOUSEHOLD_METHODS = {
     params: none,
     result: z.object({
       savedAt: integer('when it was made, UTC ms; null: no file has the settings').nullable(),
-      isCurrent: flag('false: there is none, or settings have changed since'),
-      needsPassword: flag('true: the keys have a password, which my_recovery_file needs'),
+      isCurrent: flag('false: there is none, it is unencrypted, or settings have changed since'),
+      isUnencrypted: flag('true: it is a file of release 0.10.0 or earlier, without a passphrase'),
+      needsPassword: flag('true: the keys have a password, which the next two methods need'),
     }),
+  },
+  my_recovery_passphrase: {
+    scope: 'operate',
+    summary: `Returns the passphrase that opens every recovery file of this home.${OWN_TOKEN}`,
+    params: z.strictObject({ password: keyPassword }),
+    result: z.object({ passphrase: text('keep it apart from the files') }),
   },
   my_recovery_file: {
     scope: 'operate',
-    summary: `Returns a new recovery file, with the home's keys, settings and secrets.${OWN_TOKEN}`,
+    summary: `Returns an encrypted recovery file, with the home's keys and settings.${OWN_TOKEN}`,
     params: z.strictObject({
-      password: z.string().max(1000).describe('password of the keys, if they have one').optional(),
+      passphrase: z.string().max(100).describe('from my_recovery_passphrase'),
+      password: keyPassword,
     }),
     result: z.object({ name: text('suggested file name'), text: text('content of the file') }),
   },

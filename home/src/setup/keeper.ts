@@ -13,7 +13,7 @@ import { listAlarms, listNotices } from './alarms.js';
 import { forgetNeighbour, type WarningOptions } from '../run/confirming.js';
 import { parseCheckpoint, trustCheckpoint } from '../folder/trust.js';
 import { Payouts } from '../money/payouts.js';
-import { createRecoveryFile, readRecoveryState } from '../recovery/save.js';
+import { createRecoveryFile, readPassphrase, readRecoveryState } from '../recovery/save.js';
 import type { Trading } from '../../../client/src/trading/trading.js';
 import { getTimeZone } from '../../../client/src/timeZone.js';
 import { createAlertMethods } from './alerts.js';
@@ -71,12 +71,17 @@ export function createSetupKeeper(options: SetupKeeperOptions): SetupKeeper {
     my_payout: async ({ key, amount }) => ({ payout: await payouts.request(key, amount) }),
     my_payouts: async () => ({ payouts: await payouts.list() }),
     my_recovery() {
-      const { savedMs, isCurrent } = readRecoveryState(dir);
+      const { savedMs, ...state } = readRecoveryState(dir);
       const needsPassword = !existsSync(homePaths(dir).password);
-      return { savedAt: savedMs?.toString() ?? null, isCurrent, needsPassword };
+      return { savedAt: savedMs?.toString() ?? null, ...state, needsPassword };
     },
-    my_recovery_file({ password }) {
-      const file = createRecoveryFile(dir, password);
+    my_recovery_passphrase({ password }) {
+      const passphrase = readPassphrase(dir, password);
+      events.tell('news', 'program', 'the passphrase of the recovery files was shown');
+      return { passphrase };
+    },
+    my_recovery_file({ passphrase, password }) {
+      const file = createRecoveryFile(dir, passphrase, password);
       events.tell('news', 'program', "a recovery file with the home's keys was downloaded");
       return file;
     },

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { createRecoveryFile } from '../../../home/src/recovery/save.js';
+import { createRecoveryFile, readPassphrase } from '../../../home/src/recovery/save.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
@@ -39,6 +39,7 @@ const loadNeighbour = () => import('../setup/join.js');
 /** What is not written to the draft, and so has to be given again after a restart. */
 interface Secrets extends RestoreDecisions {
   readonly recoveryFile?: string;
+  readonly passphrase?: string | undefined;
 }
 
 interface Session {
@@ -94,7 +95,7 @@ async function runTask(job: Job, draft: Draft, secrets: Secrets): Promise<void> 
       const kept = await locateKeptKey(launcher, draft.invitation);
       if (existsSync(kept)) renameSync(kept, dir);
       await joinCommunity(readInvitation(draft.invitation), { dir, signal, ...ports });
-    } else await restoreHome(job, secrets.recoveryFile ?? failInterrupted());
+    } else await restoreHome(job, secrets.recoveryFile ?? failInterrupted(), secrets.passphrase);
   }
   await job.startRole();
 }
@@ -239,13 +240,17 @@ const steps = {
     },
   ),
   restoreHome: defineChoice(
-    z.strictObject({ recoveryFile: recoveryText, isOldMachineOff: z.boolean() }),
-    (context, { recoveryFile, isOldMachineOff }) => {
+    z.strictObject({
+      recoveryFile: recoveryText,
+      passphrase: z.string().max(100).optional(),
+      isOldMachineOff: z.boolean(),
+    }),
+    (context, { recoveryFile, passphrase, isOldMachineOff }) => {
       if (!isOldMachineOff)
         throw new ExplainedError('USAGE', explain('errors.firstStart.oldMachine'));
-      readRecoveryFile(recoveryFile);
+      readRecoveryFile(recoveryFile, passphrase);
       renameUnused(context.folders.home);
-      startTask(context, { task: 'restoreHome' }, { recoveryFile });
+      startTask(context, { task: 'restoreHome' }, { recoveryFile, passphrase });
     },
   ),
   uploadBackup: {
@@ -289,7 +294,9 @@ const steps = {
     params: none,
     run(context) {
       if (context.findRole() !== 'home') refuseStep();
-      return createRecoveryFile(context.folders.home, context.password);
+      const { folders, password } = context;
+      const passphrase = readPassphrase(folders.home, password);
+      return { ...createRecoveryFile(folders.home, passphrase, password), passphrase };
     },
   }),
   finish: defineFollowUp(ending, async (context, draft, { today }) => {

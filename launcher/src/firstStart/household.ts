@@ -1,17 +1,16 @@
 // Joins a household or restores its home, as `busbar home join` and `home recover` do.
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
-import {
-  INVITATION,
-  type Invitation,
-  MACHINE_INVITATION,
-  RECOVERY,
-} from '../../../core/src/joining.js';
+import { INVITATION, type Invitation, MACHINE_INVITATION } from '../../../core/src/joining.js';
 import { hasKeys, makeKeys, readKeys, writeKeys } from '../../../home/src/folder/keys.js';
 import { fetchCommunity, readHomeInvitation } from '../../../home/src/join/invitation.js';
 import { joinChain } from '../../../home/src/join/join.js';
 import { MAX_RECOVERY_FILE_BYTES } from '../../../core/src/limits.js';
-import { type ParsedRecovery, parseRecoveryFile } from '../../../home/src/recovery/file.js';
+import {
+  isRecoveryFile,
+  type ParsedRecovery,
+  parseRecoveryFile,
+} from '../../../home/src/recovery/file.js';
 import { recoverHome } from '../../../home/src/recovery/recover.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
@@ -37,12 +36,16 @@ export const joiningAnswers = z.strictObject({
 
 type Kind = 'join' | 'neighbour' | 'restoreHome';
 
-const KINDS = { join: INVITATION, neighbour: MACHINE_INVITATION, restoreHome: RECOVERY } as const;
+const KINDS: Readonly<Record<Kind, (text: string) => boolean>> = {
+  join: (text) => INVITATION.read(text) !== undefined,
+  neighbour: (text) => MACHINE_INVITATION.read(text) !== undefined,
+  restoreHome: isRecoveryFile,
+};
 
 /** Throws USAGE, with the right choice, if the text is meant for another one. */
 export function checkKind(text: string, wanted: Kind): void {
-  if (KINDS[wanted].read(text) !== undefined) return;
-  const [kind] = Object.entries(KINDS).find(([, form]) => form.read(text) !== undefined) ?? [];
+  if (KINDS[wanted](text)) return;
+  const [kind] = Object.entries(KINDS).find(([, fits]) => fits(text)) ?? [];
   if (kind !== undefined)
     throw new ExplainedError('USAGE', explain('errors.firstStart.otherKind', { kind }));
 }
@@ -129,21 +132,21 @@ export async function joinAsHousehold(job: Job, draft: DraftOf<'join'>): Promise
   });
 }
 
-/** Throws USAGE, FILE_FORMAT. */
-export function readRecoveryFile(text: string): ParsedRecovery {
+/** Throws USAGE, FILE_FORMAT, KEY_FILE. */
+export function readRecoveryFile(text: string, passphrase?: string): ParsedRecovery {
   checkKind(text, 'restoreHome');
-  const found = parseRecoveryFile(text);
+  const found = parseRecoveryFile(text, passphrase);
   if (found !== undefined) return found;
   throw new ExplainedError('FILE_FORMAT', explain('errors.firstStart.noRecoveryFile'));
 }
 
-export async function restoreHome(job: Job, text: string): Promise<void> {
+export async function restoreHome(job: Job, text: string, passphrase?: string): Promise<void> {
   job.begin('connecting');
   const dir = job.launcher.folders.home;
-  const { settings } = await recoverHome({ dir, text }).catch((error: unknown) => {
+  const { settings } = await recoverHome({ dir, text, passphrase }).catch((error: unknown) => {
     if (error instanceof ProtocolError && error.code === 'NOT_ADMITTED')
       throw new ExplainedError(error.code, explain('errors.firstStart.keysUnknown'));
-    throw explainRefusal(error, readRecoveryFile(text).chain);
+    throw explainRefusal(error, readRecoveryFile(text, passphrase).chain);
   });
   if (settings !== 'restored') job.note(explain('errors.firstStart.noSettings'));
 }

@@ -152,9 +152,21 @@ function Failed({ progress, status }: Props): JSX.Element {
   );
 }
 
+const Passphrase = ({ passphrase }: { readonly passphrase: string }): JSX.Element => (
+  <section class="section">
+    <h2>{words().done.passphrase}</h2>
+    <p class="quiet">{words().done.passphraseAbout}</p>
+    <p class="command field" role="status">
+      <code class="secret">{passphrase}</code>
+    </p>
+    <Confirmation name="isNoted" label={words().done.isNoted} />
+  </section>
+);
+
 function Done({ progress: { task }, status: { notes } }: Props): JSX.Element {
   const action = useAction();
-  const [needsFile, setNeedsFile] = useState(task === 'join');
+  const [passphrase, setPassphrase] = useState<string>();
+  const needsFile = task === 'join' && passphrase === undefined;
   const text = words().done;
   const finish = () => action.run(() => takeStep('finish', {}));
   const today = notes.find(({ reason }) => reason === 'errors.firstStart.confirmDate')?.values.day;
@@ -163,7 +175,7 @@ function Done({ progress: { task }, status: { notes } }: Props): JSX.Element {
     action.run(async () => {
       const file = await callStep('recoveryFile', {});
       saveFile(file.name, 'text/plain', file.text);
-      setNeedsFile(false);
+      setPassphrase(file.passphrase);
     });
   // The founder has seen all there is to see, and goes straight on to the console.
   const isBrief = (task === 'found' || task === 'unknown') && notes.length === 0;
@@ -171,31 +183,29 @@ function Done({ progress: { task }, status: { notes } }: Props): JSX.Element {
   return (
     <Screen title={text[task]} about={task === 'unknown' ? undefined : text[`${task}About`]}>
       <Notes notes={notes} />
-      <Outcome of={action} />
-      <div class="actions">
-        {typeof today === 'string' && (
-          <button
-            type="button"
-            disabled={action.isBusy}
-            onClick={() => action.run(() => takeStep('finish', { today }))}
-          >
-            {text.confirmDate({ today: formatDate(today) })}
+      <Form onSubmit={finish}>
+        {passphrase !== undefined && <Passphrase passphrase={passphrase} />}
+        <Outcome of={action} />
+        <div class="actions">
+          {typeof today === 'string' && (
+            <button
+              type="button"
+              disabled={action.isBusy}
+              onClick={() => action.run(() => takeStep('finish', { today }))}
+            >
+              {text.confirmDate({ today: formatDate(today) })}
+            </button>
+          )}
+          {task === 'join' && (
+            <button type="button" class={needsFile ? '' : 'soft'} onClick={save}>
+              {text.saveFile}
+            </button>
+          )}
+          <button type="submit" class={hasOpenStep ? 'soft' : ''} disabled={action.isBusy}>
+            {hasOpenStep ? text.later : words().common.continue}
           </button>
-        )}
-        {task === 'join' && (
-          <button type="button" class={needsFile ? '' : 'soft'} onClick={save}>
-            {text.saveFile}
-          </button>
-        )}
-        <button
-          type="button"
-          class={hasOpenStep ? 'soft' : ''}
-          disabled={action.isBusy}
-          onClick={finish}
-        >
-          {hasOpenStep ? text.later : words().common.continue}
-        </button>
-      </div>
+        </div>
+      </Form>
     </Screen>
   );
 }

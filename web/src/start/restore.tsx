@@ -42,7 +42,13 @@ export function RestoreHome(): JSX.Element {
   const [recoveryFile, setRecoveryFile] = useState('');
   const text = words().restore;
   const restore = (values: Values) =>
-    action.run(() => takeStep('restoreHome', { recoveryFile, isOldMachineOff: 'isOff' in values }));
+    action.run(() =>
+      takeStep('restoreHome', {
+        recoveryFile,
+        passphrase: readOptional(values.passphrase),
+        isOldMachineOff: 'isOff' in values,
+      }),
+    );
   const read = (file: File) =>
     action.run(async () => setRecoveryFile(await readSmallFile(file, MAX_RECOVERY_FILE_BYTES)));
   return (
@@ -55,6 +61,9 @@ export function RestoreHome(): JSX.Element {
           onText={setRecoveryFile}
           onFile={read}
         />
+        <Field label={text.passphrase} hint={text.passphraseHint}>
+          <input name="passphrase" maxLength={100} autocomplete="off" spellcheck={false} />
+        </Field>
         <Confirmation name="isOff" label={text.isOff} />
         <Submit of={action} verb={text.restore} />
       </Form>

@@ -1,5 +1,6 @@
-// Downloads the recovery file, and says whether the last one has the current settings.
+// Downloads the recovery file and shows its passphrase, and says whether the last file is current.
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { recoveryPart } from '../../../../messages/generated/recovery.js';
 import { sentenceOf } from '../../kit/refusalNote.js';
 import { Section } from '../../kit/section.js';
@@ -16,15 +17,19 @@ const words = selectWords(recoveryPart, 'view');
 export function RecoveryView(): JSX.Element {
   const { value, trouble, again } = useMy('my_recovery', {});
   const { isBusy, refused, run } = useAction();
+  const [passphrase, setPassphrase] = useState<string>();
   const say = words();
   if (value === undefined) return <Trouble of={trouble} />;
-  const { savedAt, isCurrent, needsPassword } = value;
+  const { savedAt, isCurrent, isUnencrypted, needsPassword } = value;
   const saved = { time: time(savedAt ?? 0, { dateStyle: 'medium', timeStyle: 'short' }) };
+  const stale = isUnencrypted ? say.unencrypted(saved) : say.outdated(saved);
   const download = (event: SubmitEvent): void => {
     const password = readField(takeForm(event), 'password', true);
     run(async () => {
-      const { name, text } = await my('my_recovery_file', { password });
+      const shown = await my('my_recovery_passphrase', { password });
+      const { name, text } = await my('my_recovery_file', { ...shown, password });
       saveFile(name, 'text/plain', text);
+      setPassphrase(shown.passphrase);
       again();
     });
   };
@@ -34,7 +39,7 @@ export function RecoveryView(): JSX.Element {
       <p class="quiet">{say.why}</p>
       <Section title={say.yours}>
         <p class={isCurrent ? 'note' : 'note alarm'} role="status">
-          {savedAt === null ? say.never : isCurrent ? say.current(saved) : say.outdated(saved)}
+          {savedAt === null ? say.never : isCurrent ? say.current(saved) : stale}
         </p>
         <form onSubmit={download}>
           {needsPassword && <TextField name="password" label={say.password} isRequired isSecret />}
@@ -51,6 +56,14 @@ export function RecoveryView(): JSX.Element {
         </form>
         <p class="small quiet field">{say.secret}</p>
       </Section>
+      {passphrase !== undefined && (
+        <Section title={say.passphrase}>
+          <p class="command" role="alert">
+            <code>{passphrase}</code>
+          </p>
+          <p class="field">{say.passphraseAbout}</p>
+        </Section>
+      )}
       <Section title={say.newComputer}>
         <p>{say.how}</p>
         <p class="small quiet field">{say.holds}</p>

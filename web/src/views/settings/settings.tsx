@@ -37,13 +37,14 @@ export function SettingsView() {
   );
 }
 
-/** Below a subject it appears only when a change has outdated a file that had the settings. */
+/** Below a subject it appears only when a file that had the settings is no longer current. */
 function RecoveryReminder({ isAlways }: { readonly isAlways: boolean }) {
   const { value } = useMy('my_recovery', {});
   if (value === undefined || value.isCurrent || (value.savedAt === null && !isAlways)) return null;
+  const stale = value.isUnencrypted ? words().unencryptedRecovery : words().oldRecovery;
   return (
     <p class="note">
-      {value.savedAt === null ? words().noRecovery : words().oldRecovery}{' '}
+      {value.savedAt === null ? words().noRecovery : stale}{' '}
       <a href={hrefOf('settings', ['recovery'])}>{words().newRecovery}</a>
     </p>
   );
