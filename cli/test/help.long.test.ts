@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { Command } from 'commander';
 import { ALL_GROUPS, MAIN_GROUPS, TOPICS } from '../src/help/groups.js';
+import { isConsoleMethod } from '../src/console/callMethod.js';
 import { OVERLAPS } from '../src/help/overlaps.js';
 import { HELP_PAGES } from '../src/help/programHelp.js';
 import { REDIRECTS } from '../src/help/redirects.js';
@@ -214,7 +215,8 @@ test('every suggested command line exists', () => {
     let command: Command | undefined = program;
     for (const word of line.split(' '))
       if (word.startsWith('--')) assert.ok(command?.options.some(({ long }) => long === word));
-      else if (command?.name() === 'rpc') assert.ok(Object.hasOwn(METHODS, word), word);
+      else if (command?.name() === 'rpc')
+        assert.ok(Object.hasOwn(METHODS, word) || isConsoleMethod(word), word);
       else command = command?.commands.find((child) => child.name() === word);
     assert.ok(command, line);
   }
