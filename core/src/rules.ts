@@ -5,10 +5,10 @@
 
 import type { Letters } from './codec/text.js';
 
-export const VERSIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
+export const VERSIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] as const;
 export type Version = (typeof VERSIONS)[number];
 /** What `busbar genesis` and local networks write. */
-export const NEWEST_VERSION: Version = 9;
+export const NEWEST_VERSION: Version = 10;
 
 /**
  * The mechanisms, transaction kinds and rule changes that each version brought. A mechanism or kind
@@ -183,6 +183,7 @@ const FEATURES = {
       'movesCreditWithBill',
     ],
   },
+  10: { rules: [] },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {
@@ -243,6 +244,7 @@ export const RULES: { readonly [V in Version]: Rules } = {
   7: RULES_2,
   8: RULES_2,
   9: RULES_2,
+  10: RULES_2,
 };
 
 export const isVersion = (value: number): value is Version =>

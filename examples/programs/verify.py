@@ -13,7 +13,7 @@ from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 AHEAD_MS = 10_000
-VERSIONS = (1, 2, 3, 4, 5, 6, 7, 8, 9)
+VERSIONS = (1, 2, 3, 4, 5, 6, 7, 8, 9, 10)
 EMPTY = bytes(32)
 LEAF_FORMS = ([bytes, bytes], [type(None), bytes])
 ROW_KINDS = {

@@ -121,6 +121,17 @@ const RELEASED: { readonly [format: number]: { readonly [M in Mechanism]?: strin
     metered: '18e55a8535ea 0ea4cb0b3a4e',
     sharing: 'f8812bef5f2a a50b3813f2a5',
   },
+  9: {
+    call: '0b9d1fdd7932 85e681b8a9c5',
+    'two-round': 'c11d59609512 bd7fbb7f32de',
+    uniform: '1ed8b1a4d3bf be0ee40dc9f7',
+    continuous: 'cf1b11dbfe58 ae2e107f9fae',
+    neighbourhood: 'afda5e0a6829 bb65dace7f43',
+    reputation: 'd5f2f58a1c1a 4dbb7f59e98c',
+    bilateral: '56e37ef1b7a3 fe1e416284f8',
+    metered: '1f254deaacdc 32f1291357b7',
+    sharing: 'e6c5d7d277a2 0d4713b90586',
+  },
 };
 
 test('a released format makes the chains that it always made', () => {
