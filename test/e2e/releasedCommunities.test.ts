@@ -34,7 +34,6 @@ import { until } from '../support/until.js';
 type Correction = NonNullable<Recorded['correction']>;
 
 const PLAIN_BACKUP = 'community.backup';
-const UNSENT_MAIL = /\.(mail: (waiting|needless) became uncertain|mailReason: +became restored)$/;
 
 /** Bills three days of May, and returns what the last member owes by hand calculation, in cents. */
 async function billSharing(community: Community): Promise<bigint> {
@@ -102,7 +101,7 @@ function listBackups({ parent, dir }: Community): readonly string[] {
 }
 
 async function assertRestores(backup: string, recorded: Recorded): Promise<void> {
-  const { stoppedMs, answers, recoveryCode } = recorded;
+  const { stoppedMs, recoveryCode } = recorded;
   const restored = new Community(mkdtempSync(`${backup}-restored-`), PROGRAM, stoppedMs);
   try {
     const flags = ['--restore', backup, '--old-machine-off'];
@@ -112,12 +111,7 @@ async function assertRestores(backup: string, recorded: Recorded): Promise<void>
       flags.push('--recovery-code', recoveryCode, '--without-neighbours');
     }
     await restored.start(...flags);
-    // A restore holds bank files, and marks unsent mail as uncertain (operators/invoices.md).
-    const changes = missing(answers, await restored.describe(), false);
-    assert.deepEqual(
-      changes.filter((change) => !UNSENT_MAIL.test(change)),
-      ['.bank.isHeld: false became true'],
-    );
+    await restored.assertRestored(recorded);
   } finally {
     await restored.stop();
   }

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import type { Books } from '../../client/src/audit/books.js';
 import type { ReleasedBooks } from '../../client/src/audit/released.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { Community, HOUR_MS, moveToFreePorts, type Recorded } from '../released/community.js';
@@ -58,9 +59,12 @@ for (const release of releases().filter((one) => listArchives(one, 'homes').leng
         [],
       );
     const earned = street.readBooks().map((books, i) => {
-      const old = stored[i] as unknown as ReleasedBooks;
-      assert.equal(books?.sinceMs, old.timeMs, 'the books continue those of the release');
-      return Number(books?.figures.cash) - Number(old.expected.balance);
+      const old = (stored[i] as Books | ReleasedBooks | undefined) ?? assert.fail();
+      // Release 0.9.0 kept its books in another form.
+      const [sinceMs, cash] =
+        'expected' in old ? [old.timeMs, old.expected.balance] : [old.sinceMs, old.figures.cash];
+      assert.equal(books?.sinceMs, sinceMs, 'the books continue those of the release');
+      return Number(books?.figures.cash) - Number(cash);
     });
     // In each hour, the buyers share 300 Wh at 0.19 and get 200 Wh from the grid at 0.30.
     const hourly = [300 * 1900, -60 * 1900 - 40 * 3000, -240 * 1900 - 160 * 3000];

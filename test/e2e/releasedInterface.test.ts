@@ -1,42 +1,50 @@
-// A program written against a released version works with this one: nothing is gone from what the
-// reference pages of that release promise. Today's pages are held to the code by `npm run docs`.
+// A program written against the last release works with this build: nothing is gone from what its
+// reference pages promise. Today's pages are held to the code by `npm run docs`.
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { byCommands, lacking, writeFiles } from '../released/commands.js';
-import { BROKEN, CORRECTED } from '../released/exceptions.js';
+import { BROKEN } from '../released/exceptions.js';
 import { broken, factsOf, PAGES } from '../released/promises.js';
-import { commandsOf, fileOf, releases } from '../released/stored.js';
+import { commandsOf, fileOf, findLastRelease } from '../released/stored.js';
+import { createTempFolder } from '../support/tempFolder.js';
 
 const TODAY = new URL('../../../docs/reference/', import.meta.url);
+const RELEASE = findLastRelease();
 
 const nameOf = (what: string): string => what.replace(/: (gone|new|.* became .*)$/s, '');
 
-const isStated = (release: string) => (what: string) =>
-  BROKEN.some((one) => one.release === release && one.name === nameOf(what));
+const listUnstated = (found: readonly string[]): readonly string[] =>
+  found.filter((what) => !BROKEN.some(({ name }) => name === nameOf(what)));
 
-/** Releases up to 0.7.0 had no console API. */
-const listPages = (release: string): readonly string[] =>
-  PAGES.filter((page) => page !== 'console.md' || existsSync(fileOf(release, 'reference', page)));
+const read = (page: string): string => readFileSync(fileOf(RELEASE, 'reference', page), 'utf8');
 
-for (const release of releases())
-  for (const page of listPages(release))
-    test(`${page} of ${release}: everything that it promised is there`, () => {
-      const old = factsOf(page, readFileSync(fileOf(release, 'reference', page), 'utf8'));
-      const now = factsOf(page, readFileSync(new URL(page, TODAY), 'utf8'));
-      assert.ok(old.size > 5, 'the page was read');
-      const found = broken(old, now);
-      assert.deepEqual(
-        found.filter((what) => !isStated(release)(what)),
-        [],
-      );
-    });
+function comparePage(page: string): readonly string[] {
+  const old = factsOf(page, read(page));
+  assert.ok(old.size > 5, 'the page was read');
+  return broken(old, factsOf(page, readFileSync(new URL(page, TODAY), 'utf8')));
+}
+
+function compareExamples(): Promise<readonly string[]> {
+  const dir = createTempFolder('examples');
+  const { files, offline } = commandsOf(RELEASE);
+  writeFiles(dir, files);
+  return lacking(byCommands(dir), offline);
+}
+
+for (const page of PAGES)
+  test(`${page} of ${RELEASE}: everything that it promised is there`, () => {
+    assert.deepEqual(listUnstated(comparePage(page)), []);
+  });
 
 /** A page with one change, and what the comparison says of it. */
 const CHANGES: readonly (readonly [page: string, from: string, to: string, found: string])[] = [
-  ['cli.md', '  --cursor <cursor>  go on from the page before\n', '', 'journal --cursor: gone'],
+  [
+    'cli.md',
+    '  --cursor <cursor>  show the next page',
+    '  show the next page',
+    'journal --cursor: gone',
+  ],
   [
     'cli.md',
     'account journal [options] [account]\n\n',
@@ -46,8 +54,8 @@ const CHANGES: readonly (readonly [page: string, from: string, to: string, found
   ['rpc.md', '| `raw` | boolean |', '| `bytes` | boolean |', 'chain_header(raw): gone'],
   [
     'rpc.md',
-    'boolean |  | also the bytes',
-    'boolean | yes | also the bytes',
+    'boolean |  | include the raw bytes',
+    'boolean | yes | include the raw bytes',
     'asks for chain_header',
   ],
   ['rpc.md', 'finalHash, ', '', 'node_status: result finalHash: gone'],
@@ -73,8 +81,6 @@ const CHANGES: readonly (readonly [page: string, from: string, to: string, found
 ];
 
 test('what is taken away is found; better words and more of everything are not', () => {
-  const [release = ''] = releases();
-  const read = (page: string): string => readFileSync(fileOf(release, 'reference', page), 'utf8');
   for (const [page, from, to, found] of CHANGES) {
     const text = read(page);
     assert.ok(text.includes(from), `${page}: ${from}`);
@@ -118,30 +124,14 @@ test('a shared option that is removed or changed is found for each command that 
   assert.ok(compare('  --rpc <url>', '  --rpc [url]').includes('busbar why --rpc: < became ['));
 });
 
-for (const release of releases())
-  test(`commands print about the examples of ${release} what they printed then`, async () => {
-    const dir = mkdtempSync(join(tmpdir(), 'busbar-examples-'));
-    try {
-      const { files, offline } = commandsOf(release);
-      writeFiles(dir, files);
-      const corrected = CORRECTED.filter((one) => one.release === release);
-      assert.deepEqual(
-        (await lacking(byCommands(dir), offline)).map(nameOf),
-        corrected.map(({ name }) => name),
-      );
-    } finally {
-      rmSync(dir, { recursive: true, force: true });
-    }
-  });
+test(`commands print about the examples of ${RELEASE} what they printed then`, async () => {
+  assert.deepEqual(listUnstated(await compareExamples()), []);
+});
 
-test('every stated exception is one', () => {
-  const all = releases().flatMap((release) =>
-    listPages(release).flatMap((page) => {
-      const old = factsOf(page, readFileSync(fileOf(release, 'reference', page), 'utf8'));
-      const now = factsOf(page, readFileSync(new URL(page, TODAY), 'utf8'));
-      return broken(old, now).map((what) => `${release} ${nameOf(what)}`);
-    }),
+test('every stated exception is one', async () => {
+  const all = [...PAGES.flatMap(comparePage), ...(await compareExamples())].map(nameOf);
+  assert.deepEqual(
+    BROKEN.filter(({ name }) => !all.includes(name)),
+    [],
   );
-  const unused = BROKEN.filter(({ release, name }) => !all.includes(`${release} ${name}`));
-  assert.deepEqual(unused, []);
 });

@@ -1,24 +1,25 @@
-// A TypeScript program that was written against a release still compiles: no export, member,
+// A TypeScript program that was written against the last release still compiles: no export, member,
 // parameter or choice is lost, and nothing new is required. This includes the parameters and
 // results of the node's methods and of the console's stable methods.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { listArchives, releases, unpackArchive } from '../released/stored.js';
+import { findLastRelease, unpackArchive } from '../released/stored.js';
 import { compareTypes, TYPES_ARCHIVE } from '../released/types.js';
 import { createTempFolder } from '../support/tempFolder.js';
 
-function unpackTypes(release: string): string {
+const RELEASE = findLastRelease();
+
+function unpackTypes(): string {
   const dir = createTempFolder('released-types');
-  unpackArchive(release, TYPES_ARCHIVE, dir);
+  unpackArchive(RELEASE, TYPES_ARCHIVE, dir);
   return dir;
 }
 
-for (const release of releases().filter((one) => listArchives(one, 'types').length > 0))
-  test(`today's types serve every program that was written against ${release}`, () => {
-    assert.equal(compareTypes(release, unpackTypes(release)), '');
-  });
+test(`today's types serve every program that was written against ${RELEASE}`, () => {
+  assert.equal(compareTypes(RELEASE, unpackTypes()), '');
+});
 
 /** Each edit of the release makes today's type look like a change. Allowed ones report nothing. */
 const EDITS: readonly (readonly [file: string, from: string, to: string, found?: string])[] = [
@@ -41,14 +42,14 @@ const EDITS: readonly (readonly [file: string, from: string, to: string, found?:
 ];
 
 test('what a program can lose is reported, and what is only added is not', () => {
-  const dir = unpackTypes('2c2469a2');
+  const dir = unpackTypes();
   for (const [name, from, to] of EDITS) {
     const file = join(dir, 'dist/sdk/src', `${name}.d.ts`);
     const text = readFileSync(file, 'utf8');
     assert.ok(text.includes(from), `${name}: ${from}`);
     writeFileSync(file, text.replace(from, to));
   }
-  const errors = compareTypes('2c2469a2', dir);
+  const errors = compareTypes(RELEASE, dir);
   const expected = EDITS.flatMap(([, , , found]) => found ?? []);
   for (const found of expected) assert.ok(errors.includes(found), `${found} in:\n${errors}`);
   assert.doesNotMatch(errors, /revealed|isFinal|maxBusyMs|data_look/);

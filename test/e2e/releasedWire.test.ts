@@ -1,90 +1,147 @@
-// Nodes of the releases with a packed program and of this build form one network, and nodes of the
-// last release are updated one by one while it runs. Blocks continue, no height has two hashes,
-// and a transaction submitted to an old node becomes final on the new ones.
+// The last release and this build work together while a network is updated: validators are replaced
+// one at a time, and homes may follow later. Networks of older releases go through the last one.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import type { HomeStatus } from '../../home/src/run/status.js';
+import { readJson } from '../../operator/src/connection/networkPaths.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { present } from '../../core/src/assert.js';
-import { firstBlock, heightOf, pay } from '../released/pay.js';
+import type { RpcClient } from '../../rpc/src/client/typedClient.js';
+import { Community } from '../released/community.js';
+import { MACHINES, moveMachines, Nodes, Payer, type RecordedChain } from '../released/handBuilt.js';
+import { firstBlock } from '../released/pay.js';
 import { Processes } from '../released/processes.js';
-import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
-import { listPackedReleases, releases, unpackNetwork, unpackProgram } from '../released/stored.js';
+import {
+  findLastRelease,
+  unpackArchive,
+  unpackNetwork,
+  unpackProgram,
+} from '../released/stored.js';
+import { createTempFolder } from '../support/tempFolder.js';
+import { GENEROUS_MS, until } from '../support/until.js';
 
-const OLD = ['centre', 'validator-1', 'validator-2'] as const;
-const NEW = ['standby', 'validator-3', 'validator-4'] as const;
+const RELEASE = findLastRelease();
+const RELEASED_PROGRAM = unpackProgram(RELEASE);
+/** The solar power of each simulated home, in kW. The stored network begins at noon. */
+const ROOFS = { seller: '9', buyer: '0' };
+const CENTRE = '--config centre/node.toml';
+const ASK_HOMES_EVERY_MS = 2000;
 
 const readVersion = (program: string): string =>
   (readJson(join(program, '../../package.json')) as { readonly version: string }).version;
 
-const askVersion = async (net: Processes, name: string): Promise<string> =>
-  (await net.client(name).call('node_status', {})).version;
-
-/** Every height has one hash, and the rules version of the release's genesis file. */
-async function agrees(net: Processes): Promise<void> {
-  const { format } = readJson(networkPaths(net.dir).genesis) as { readonly format: number };
-  const tips = await Promise.all(net.names.map((name) => heightOf(net, name)));
-  const last = tips.reduce((a, b) => (a < b ? a : b));
-  for (let height = 1n; height <= last; height++) {
-    const hashes = await Promise.all(
-      net.names.map(async (name) => {
-        const header = await net.client(name).call('chain_header', { height: `${height}` });
-        assert.equal(Number(header.version), format, `${name} at height ${height}`);
-        return header.hash;
-      }),
-    );
+test('four validators of the last release are updated one at a time', async (t) => {
+  const parent = createTempFolder('wire');
+  unpackArchive(RELEASE, 'handBuilt/consortium', parent);
+  const { stoppedMs } = readJson(join(parent, 'recorded.json')) as RecordedChain;
+  const released = new Community(parent, RELEASED_PROGRAM, stoppedMs);
+  const today = new Community(parent, PROGRAM, stoppedMs);
+  const nodes = new Nodes(parent);
+  t.after(() => nodes.stop());
+  await moveMachines(parent);
+  await Promise.all(MACHINES.map((name) => nodes.start(released, name)));
+  const payer = await Payer.open(today, nodes.openClient('centre'));
+  const askVersion = async (name: string): Promise<string> =>
+    (await nodes.openClient(name).call('node_status', {})).version;
+  /** A header contains the hash of its parent, so one hash stands for all earlier blocks too. */
+  async function payAt(at: string, running: readonly string[]): Promise<void> {
+    const height = await payer.pay(nodes.openClient(at));
+    const hashes = await Promise.all(running.map((name) => nodes.readHash(name, height)));
     assert.equal(new Set(hashes).size, 1, `height ${height}`);
   }
-}
 
-/** A network from the files of a release, begun anew. Its first nodes run `programs`. */
-async function together(
-  release: string,
-  programs: readonly string[],
-  body: (net: Processes) => Promise<void>,
-): Promise<void> {
-  const parent = mkdtempSync(join(tmpdir(), 'busbar-wire-'));
-  const net = await Processes.begin(unpackNetwork(release, 'call', parent));
-  try {
-    await Promise.all([...OLD, ...NEW].map((name, i) => net.start(name, programs[i] ?? PROGRAM)));
-    await firstBlock(net, 'validator-1');
-    await body(net);
-    await agrees(net);
-  } finally {
-    await net.close();
-    rmSync(parent, { recursive: true, force: true });
+  assert.notEqual(readVersion(RELEASED_PROGRAM), readVersion(PROGRAM));
+  // The centre is second, so each program proposes blocks to validators of the other.
+  for (const name of ['v1', 'centre', 'v2', 'standby']) {
+    assert.equal(await askVersion(name), readVersion(RELEASED_PROGRAM));
+    await nodes.stop([name]);
+    // A block now needs the votes of all three.
+    const others = MACHINES.filter((one) => one !== name);
+    for (const at of others) await payAt(at, others);
+    await nodes.start(today, name);
+    assert.equal(await askVersion(name), readVersion(PROGRAM));
+    await payAt(name, MACHINES);
   }
-}
-
-/** A network that all of them can run: its rules are those of the first release. */
-test('nodes of three releases form one network with this build', async () => {
-  const [first = '', between = '', last = ''] = listPackedReleases();
-  assert.deepEqual([first, last], [releases().at(0), releases().at(-1)]);
-  const [oldest, newest] = [unpackProgram(first), unpackProgram(last)];
-  await together(first, [oldest, unpackProgram(between), oldest, newest, newest], async (net) => {
-    for (const name of [...OLD, 'validator-3']) await pay(net, name, net.names);
-  });
 });
 
-test('a network of the last release is updated node by node while it runs', async () => {
-  const last = present(releases().at(-1), 'a release');
-  const program = unpackProgram(last);
-  await together(
-    last,
-    OLD.map(() => program),
-    async (net) => {
-      assert.equal(await askVersion(net, 'centre'), readVersion(program));
-      await pay(net, 'validator-1', NEW);
-      for (const name of ['validator-1', 'validator-2', 'centre']) {
-        await net.stop(name);
-        // Whoever is left makes blocks; of the old ones as long as there are some.
-        await pay(net, name === 'validator-1' ? 'validator-2' : 'validator-3', NEW);
-        await net.start(name, PROGRAM);
-        assert.equal(await askVersion(net, name), readVersion(PROGRAM));
-        await pay(net, name, net.names);
-      }
-    },
+/** Runs a command of the release in `dir`, and returns its output. */
+async function runReleased(dir: string, line: string): Promise<string> {
+  const args = [RELEASED_PROGRAM, ...line.split(' ')];
+  return (await promisify(execFile)(process.execPath, args, { cwd: dir })).stdout;
+}
+
+async function admitHome(dir: string, name: string, roof: string): Promise<void> {
+  const run = (line: string): Promise<string> => runReleased(dir, line);
+  await run(`invite ${name} --max-import 17 --max-export 17 --money 100 ${CENTRE}`);
+  const file = readdirSync(dir).find((one) => one.endsWith(`-${name}.txt`)) ?? assert.fail();
+  const joined = run(`home join ${file} --dir ${name} --simulated --roof ${roof}`);
+  await until(`the request of ${name}`, async () =>
+    (await run(`admit --requests ${CENTRE}`)).includes(name),
   );
+  await run(`admit --request ${/\d+/.exec(file)?.[0]} ${CENTRE}`);
+  await joined;
+}
+
+/** Whether one of the account's bids has led to a contract, and that has been settled. */
+async function hasSettledTrade(client: RpcClient, account: string): Promise<boolean> {
+  const { contracts } = await client.call('account_contracts', { account });
+  return contracts.some(({ kind, state }) => kind === 'trade' && state === 'settled');
+}
+
+/** Waits until the home has audited a settled trade, and returns its status. */
+async function waitForAudit(dir: string, name: string, client: RpcClient): Promise<HomeStatus> {
+  let printed = '';
+  const waitFor = (what: string, isDone: (status: HomeStatus) => boolean | Promise<boolean>) =>
+    until(
+      () => `${what} of ${name}: ${printed}`,
+      async () => {
+        await sleep(ASK_HOMES_EVERY_MS);
+        const asked = runReleased(dir, `home status --json --dir ${name}`);
+        printed = await asked.catch(({ stdout }) => stdout);
+        const status: HomeStatus = JSON.parse(printed);
+        return status.audit !== undefined && (await isDone(status)) && status;
+      },
+    );
+  const { account } = await waitFor('the start', () => true);
+  await until(`a trade of ${name}`, () => hasSettledTrade(client, account), 2 * GENEROUS_MS);
+  const settledMs = Date.now();
+  return waitFor('the audit', ({ audit }) => Date.parse(audit?.balanceAt ?? '') >= settledMs);
+}
+
+test("homes of the last release trade with today's nodes, and raise no alarm", async (t) => {
+  const dir = unpackNetwork(RELEASE, 'call', createTempFolder('wire'));
+  const net = await Processes.begin(dir);
+  const homes: ChildProcess[] = [];
+  t.after(async () => {
+    await Promise.all(homes.map((home) => home.kill() && once(home, 'exit')));
+    await net.close();
+  });
+  // The homes join before their centre is updated.
+  await Promise.all(
+    net.names.map((name) => net.start(name, name === 'centre' ? RELEASED_PROGRAM : PROGRAM)),
+  );
+  await firstBlock(net, 'centre');
+  for (const [name, roof] of Object.entries(ROOFS)) await admitHome(dir, name, roof);
+  await net.stop('centre');
+  await net.start('centre', PROGRAM);
+
+  const names = Object.keys(ROOFS);
+  for (const name of names) {
+    const args = [RELEASED_PROGRAM, 'home', 'start', '--dir', name];
+    homes.push(spawn(process.execPath, args, { cwd: dir, stdio: 'ignore' }));
+  }
+  const client = net.client('centre');
+  const statuses = await Promise.all(names.map((name) => waitForAudit(dir, name, client)));
+  for (const { name, attention, audit } of statuses) {
+    // No home has signed both readings of the period in which it starts.
+    const notChecked = audit?.notChecked.filter((text) => !text.includes('as after a start'));
+    assert.deepEqual([attention, notChecked], [[], []], name);
+  }
+  const { format } = readJson(join(dir, 'genesis.json')) as { readonly format: number };
+  assert.equal(Number((await client.call('node_status', {})).rules.version), format);
 });

@@ -26,6 +26,7 @@ import { Signer, windowFrom } from '../e2e/hand.js';
 import { FOLLOW_CLOCK, writeClock } from '../support/sharedClock.js';
 import { until } from '../support/until.js';
 import { CACHE_VARIABLES } from '../support/caches.js';
+import { missing } from './questions.js';
 
 export const COMMUNITY_KINDS = ['sharing', 'prepaid'] as const;
 export type CommunityKind = (typeof COMMUNITY_KINDS)[number];
@@ -36,6 +37,7 @@ export const HOUR_MS = 3_600_000;
 /** The member of `sharing` whose invoice was reissued, and the file with its corrected values. */
 export const CORRECTED = { member: 6, file: 'portal.csv' } as const;
 export const ENCRYPTED_BACKUP = 'encrypted.backup';
+const UNSENT_MAIL = /\.(mail: (waiting|needless) became uncertain|mailReason: +became restored)$/;
 
 /** The content of `recorded.json`, beside the community's folder. */
 export interface Recorded {
@@ -59,12 +61,12 @@ export const createClockEnv = (file: string): NodeJS.ProcessEnv => ({
 });
 
 /** The ports of the recording may be in use. */
-export async function moveToFreePorts({ dir }: Community): Promise<void> {
+export async function moveToFreePorts({ dir }: Pick<Community, 'dir'>): Promise<void> {
   const ports = await findFreePorts(ANY_PORTS);
   editNodeFile(join(dir, 'node.toml'), (file) => {
     file.listen = `/ip4/127.0.0.1/tcp/${ports.peers}`;
     file.rpc = { ...file.rpc, port: ports.rpc };
-    file.console = { ...file.console, port: ports.console };
+    if (file.console) file.console.port = ports.console;
     if (file.homes?.listen) file.homes.listen = `/ip4/127.0.0.1/tcp/${ports.homes}`;
   });
 }
@@ -130,10 +132,16 @@ export class Community {
     const [printed] = await Promise.race([once(node.stdout, 'data'), once(node, 'exit')]);
     const report = JSON.parse(String(printed)) as SetUpReport;
     assert.ok(report?.console, `${printed}\n${log}`);
-    const { origin, hash } = new URL(report.console);
-    this.#site = new TestConsole(this.dir, `${origin}/`);
-    await (report.isSignUp ? this.#signIn('signUp', hash.split('=')[1]) : this.#signIn('signIn'));
+    await this.enterConsole(report.console, report.isSignUp);
     return report;
+  }
+
+  /** `link` is the console's address, with the code of a new operator if `isSignUp`. */
+  async enterConsole(link: string, isSignUp: boolean): Promise<void> {
+    const { origin, hash } = new URL(link);
+    this.#site = new TestConsole(this.dir, `${origin}/`);
+    await until('the console', async () => (await fetch(`${origin}/api/ping`).catch(() => {}))?.ok);
+    await (isSignUp ? this.#signIn('signUp', hash.split('=')[1]) : this.#signIn('signIn'));
   }
 
   async #signIn(route: 'signIn' | 'signUp', code?: string): Promise<void> {
@@ -224,5 +232,14 @@ export class Community {
       typeof value === 'bigint' ? String(value) : value,
     );
     return JSON.parse(text);
+  }
+
+  /** A restore holds bank files, and marks unsent mail as uncertain (operators/invoices.md). */
+  async assertRestored({ answers }: Recorded): Promise<void> {
+    const changes = missing(answers, await this.describe(), false);
+    assert.deepEqual(
+      changes.filter((change) => !UNSENT_MAIL.test(change)),
+      ['.bank.isHeld: false became true'],
+    );
   }
 }

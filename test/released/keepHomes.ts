@@ -1,7 +1,6 @@
 // node dist/test/released/keepHomes.js COMMIT CHECKOUT
 // Lets a release run a prepaid community with three home programs, which trade, audit their bills
 // and countersign, until the first blocks have expired. Keeps the folders of all four.
-import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { COMMUNITY } from '../../community/test/monthFiles.js';
@@ -39,7 +38,10 @@ async function record(community: Community, street: Street): Promise<Recorded> {
   await live(2, 1);
   await street.auditNow();
   await street.waitFor('an expiry', async () => (await site.call('retention_get', {})).firstDay);
-  assert.ok(Number((await street.client.call('chain_confirmation', {})).confirmed) > 0);
+  await street.waitFor(
+    'a confirmed period',
+    async () => Number((await street.client.call('chain_confirmation', {})).confirmed) > 0,
+  );
   return { answers: await community.describe(), stoppedMs: community.nowMs };
 }
 

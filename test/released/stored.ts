@@ -5,7 +5,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { brotliCompressSync, brotliDecompressSync, constants, gunzipSync } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
+import { present } from '../../core/src/assert.js';
 import type { Commands } from './commands.js';
 import type { Asked } from './questions.js';
 
@@ -32,23 +33,11 @@ export const releases = (): readonly string[] =>
 const versionOf = (release: string): string =>
   readFileSync(fileOf(release, VERSION_FILE), 'utf8').trim();
 
-/** The releases whose packed program is kept, oldest first. */
-export const listPackedReleases = (): readonly string[] =>
-  releases().filter((release) =>
-    [ARCHIVE, '.tgz'].some((ending) => existsSync(fileOf(release, `${PROGRAM}${ending}`))),
-  );
+/** Only its program, reference pages and types are kept. */
+export const findLastRelease = (): string => present(releases().at(-1), 'a release');
 
 export const fileOf = (release: string, ...name: readonly string[]): string =>
   join(HERE, release, ...name);
-
-/** Unpacks an archive as `args` of tar say. The first release's program is packed with gzip. */
-function untar(release: string, name: string, args: readonly string[]): Buffer {
-  const packed = fileOf(release, `${name}${ARCHIVE}`);
-  const input = existsSync(packed)
-    ? brotliDecompressSync(readFileSync(packed))
-    : gunzipSync(readFileSync(fileOf(release, `${name}.tgz`)));
-  return execFileSync('tar', ['-x', '-f', '-', ...args], { input });
-}
 
 /** Packs what `names` are in a folder. */
 export function keepArchive(
@@ -71,7 +60,8 @@ export function listArchives(release: string, folder: string): readonly string[]
 }
 
 export function unpackArchive(release: string, name: string, dir: string): void {
-  untar(release, name, ['-C', dir]);
+  const input = brotliDecompressSync(readFileSync(fileOf(release, `${name}${ARCHIVE}`)));
+  execFileSync('tar', ['-x', '-f', '-', '-C', dir], { input });
 }
 
 /** Networks that a release stored, by the market they trade on. */

@@ -53,7 +53,9 @@ function listExportedNames(file: string): readonly string[] {
 
 /** The methods with a section of their own, as a union type. Others may change with any release. */
 function listDocumented(release: string, page: string): string {
-  const text = readFileSync(fileOf(release, 'reference', page), 'utf8');
+  const [text = ''] = readFileSync(fileOf(release, 'reference', page), 'utf8').split(
+    '\n## Events\n',
+  );
   return [...text.matchAll(/^###? ([a-z]\w+)$/gm)].map(([, name]) => `'${name}'`).join(' | ');
 }
 

@@ -1,4 +1,4 @@
-// The findings that homes of release 0.9.0 have saved.
+// The findings that homes of releases have saved.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -15,13 +15,14 @@ interface Figure {
 const selectFigures = (all: readonly Figure[]) =>
   all.map(({ subject, expected, found }) => [subject, expected, found]);
 
-test("light-clients 5.4: a finding of release 0.9.0 shows that release's differences", async () => {
-  const stored = readFileSync('test/released/f79d9970/homes/findings.json.br');
-  const findings = JSON.parse(brotliDecompressSync(stored).toString());
-  assert.equal(findings.length, 5);
-  for (const { lie, finding, genesis, differences } of findings) {
-    const verdict = await judgeFinding(finding, readGenesis(JSON.parse(genesis)));
-    assert.ok('differences' in verdict, `${lie}: ${verdict.status}`);
-    assert.deepEqual(selectFigures(verdict.differences), selectFigures(differences), lie);
-  }
-});
+for (const release of ['f79d9970', '9b5d0e6b'])
+  test(`light-clients 5.4: a finding of ${release} shows that release's differences`, async () => {
+    const stored = readFileSync(`test/released/${release}/homes/findings.json.br`);
+    const findings = JSON.parse(brotliDecompressSync(stored).toString());
+    assert.equal(findings.length, 5);
+    for (const { lie, finding, genesis, differences } of findings) {
+      const verdict = await judgeFinding(finding, readGenesis(JSON.parse(genesis)));
+      assert.ok('differences' in verdict, `${lie}: ${verdict.status}`);
+      assert.deepEqual(selectFigures(verdict.differences), selectFigures(differences), lie);
+    }
+  });
