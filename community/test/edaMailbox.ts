@@ -59,7 +59,7 @@ export async function startEda(now: () => number = () => Date.now()) {
     smtpPort: Number(smtp.address.split(':')[1]),
   };
   const stop = () => Promise.all([imap.stop(), smtp.stop()]);
-  return Object.assign(state, { grid, form, deliver, answer, stop });
+  return Object.assign(state, { grid, form, imap, deliver, answer, stop });
 }
 
 export type Eda = Awaited<ReturnType<typeof startEda>>;
