@@ -6,7 +6,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateSync } from 'node:zlib';
 import iconv from 'iconv-lite';
+import { type Letter, MOVEMENT_KINDS } from '../../bills/src/document/letter.js';
 import type { BillingDocument, Printable } from '../../bills/src/document/model.js';
+import { PART_KINDS, type PartKind } from '../../bills/src/document/plan.js';
 import type { Bill } from '../../bills/src/sharing/bill.js';
 import type { Seal, Statement } from '../../bills/src/statement/form.js';
 import { embeddedIn } from '../../bills/src/statement/markup.js';
@@ -84,8 +86,18 @@ function varyStatement(saved: Statement): Record<string, Statement> {
     total,
   }));
   const refund = { ...sum, gridCharge: '-0.755' };
+  const time = '2026-03-01T09:00';
+  const movements = [
+    { kind: 'topUp', counterparty: '', amount: '20.00' },
+    { kind: 'payout', counterparty: '', amount: '-1.00' },
+    { kind: 'payout', counterparty: saved.account, amount: '-2.00' },
+    { kind: 'transfer', counterparty: saved.account, amount: '-0.0015' },
+    { kind: 'transfer', counterparty: saved.account, amount: '1234.50' },
+  ].map((movement) => ({ ...movement, time }));
+  const { balance } = saved;
   return {
     saved,
+    ...(balance && { movements: { ...saved, balance: { ...balance, other: '0.004', movements } } }),
     shared: { ...saved, shared },
     corrections: { ...saved, corrections, sum: refund, rows: [{ ...refund, of: span.from }] },
     months: { ...saved, span: { ...span, from: '2026-01-01' }, rows: withRows(MONTHS) },
@@ -144,6 +156,43 @@ function varyDocument(saved: BillingDocument): Record<string, BillingDocument> {
   };
 }
 
+/** Letters with each kind of movement, and with each part of a plan both first and last. */
+function varyLetter(saved: Letter, document: BillingDocument): Record<string, Partial<Printable>> {
+  const { date } = saved;
+  const movements = MOVEMENT_KINDS.map((kind, i) => ({ kind, date, cents: BigInt(100 * i - 250) }));
+  const withParts = (kinds: readonly PartKind[], cents: bigint, day = date): Letter => ({
+    ...saved,
+    previousCents: 500n,
+    movements,
+    balanceCents: cents * BigInt(kinds.length),
+    parts: kinds.map((kind) => ({ kind, cents, date: day })),
+    reference: document.payment.reference,
+  });
+  const other = { ...document, number: '1-0098', grossCents: -document.grossCents };
+  const documents = [
+    ...saved.documents,
+    { number: other.number, cents: -5n, shownIn: document.number },
+    { number: '1-0099', cents: 7n, shownIn: '1-0099' },
+  ];
+  const vat = document.vat.map((part) => ({ ...part, category: 'E' as const }));
+  const community = { ...document.community, isSmallBusiness: true };
+  const transfer = withParts(['transfer'], 1250n);
+  return {
+    plain: { letter: saved },
+    debts: { letter: withParts(PART_KINDS, 1250n) },
+    credits: { letter: withParts(PART_KINDS.toReversed(), -1250n, '2026-01-02') },
+    transfer: { letter: { ...transfer, statementDate: date } },
+    'no statement': { letter: { ...transfer, statementDate: undefined } },
+    kept: { letter: withParts(['kept'], -1250n) },
+    unclear: { letter: withParts(['unclear'], 1250n) },
+    nothing: { letter: withParts([], 0n) },
+    enclosed: { letter: { ...saved, documents }, enclosed: [{ document: other, footer: '' }] },
+    elsewhere: { letter: { ...saved, documents: documents.toReversed() } },
+    cancelled: { letter: saved, cancellation: { document, footer: '' } },
+    'small business': { letter: saved, document: { ...document, community, vat, side: 'charges' } },
+  };
+}
+
 /** Node.js decodes the label "latin1" as Windows-1252, but the recorded hashes are of Latin-1. */
 const toLatin1 = (text: string): string =>
   text.replace(/[\u0100-\uffff]/g, (char) => iconv.encode(char, 'cp1252').toString('latin1'));
@@ -164,14 +213,24 @@ async function listPdfVariations(dir: string, write: NonNullable<Renderers['writ
     sharedExportWh: 1000 * i,
   }));
   const embedded = { inputs: undefined, proof: undefined, deflate: deflateSync };
-  return Object.entries(varyDocument(saved.document)).map(([variation, document]) => [
+  const letters = saved.letter === undefined ? {} : varyLetter(saved.letter, saved.document);
+  const variations: readonly (readonly [string, Partial<Printable>])[] = [
+    ...Object.entries(varyDocument(saved.document)).map(
+      ([variation, document]) => [variation, { document }] as const,
+    ),
+    ...Object.entries(letters).map(
+      ([variation, change]) => [`letter, ${variation}`, change] as const,
+    ),
+  ];
+  return variations.map(([variation, { document = saved.document, ...change }]) => [
     `pdf: ${variation}`,
     async () => {
       const hash = createHash('sha256');
       for (const language of LANGUAGES) {
         const given = { document: { ...document, language }, footer: MARKUP, days };
         const cancellation = variation === 'cancelled' ? given : undefined;
-        const { objects } = await readPdf(await write({ ...given, cancellation }, embedded));
+        const printable = { ...given, cancellation, ...change };
+        const { objects } = await readPdf(await write(printable, embedded));
         for (const { head, stream = '' } of objects) hash.update(toLatin1(head)).update(stream);
       }
       return hash.digest('hex').slice(0, 16);

@@ -1,7 +1,5 @@
 // A member's payment plan, which says what happens to each part of their balance. PDFs, mails and
-// the member's page print it with the same sentences (docs/operators/invoices.md).
-import { magnitude } from '../../../core/src/amount.js';
-import type { Messages } from '../../../messages/generated/plan.js';
+// the member's page print it (docs/operators/invoices.md).
 
 /**
  * In the order of their sentences. The bank has the `ordered` ones, and a `difference` follows once
@@ -37,47 +35,3 @@ export interface PaymentPlan {
 
 export const isTransfer = ({ kind }: Pick<PlanPart, 'kind'>): boolean =>
   kind === 'transfer' || kind === 'requestedTransfer';
-
-export interface Headline {
-  readonly label: keyof Messages['labels'];
-  readonly cents: bigint;
-  /** The new payment that it states, if any. */
-  readonly part?: PlanPart;
-}
-
-/** The one amount with which a letter opens. */
-export function selectHeadline({ parts, balanceCents }: PaymentPlan): Headline {
-  const part = parts.find(({ kind }) =>
-    ['debit', 'transfer', 'payout', 'difference'].includes(kind),
-  );
-  if (part !== undefined)
-    return { label: part.cents > 0n ? 'youPay' : 'youReceive', cents: magnitude(part.cents), part };
-  if (balanceCents === 0n) return { label: 'nothingDue', cents: 0n };
-  return { label: balanceCents < 0n ? 'credit' : 'balance', cents: magnitude(balanceCents) };
-}
-
-export interface Wording {
-  readonly words: Messages;
-  readonly formatMoney: (cents: bigint) => string;
-  readonly formatDate: (date: string) => string;
-}
-
-export function describePart(plan: PaymentPlan, part: PlanPart, wording: Wording): string {
-  return wording.words.parts[part.kind]({
-    amount: wording.formatMoney(magnitude(part.cents)),
-    date: wording.formatDate(part.date),
-    side: part.cents < 0n ? 'credit' : 'debt',
-    when: part.date < plan.date ? 'past' : 'coming',
-  });
-}
-
-/** Empty unless the transfer includes an earlier debt, which the member may have paid since. */
-export function describeStatement(
-  { parts, statementDate: date }: PaymentPlan,
-  previousCents: bigint,
-  { words, formatDate }: Wording,
-): string {
-  const kinds = parts.filter(isTransfer).map(({ kind }) => kind);
-  if (previousCents <= 0n || kinds.join() !== 'transfer') return '';
-  return date === undefined ? words.noStatement : words.statement({ date: formatDate(date) });
-}

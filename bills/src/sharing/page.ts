@@ -5,6 +5,7 @@ import * as v1 from '../templates/v1/bill.js';
 import * as v2 from '../templates/v2/bill.js';
 import { limitLanguage } from '../templates/v2/page.js';
 import * as v3 from '../templates/v3/bill.js';
+import * as v4 from '../templates/v4/bill.js';
 import { NEWEST_TEMPLATE, type TemplateVersion } from '../templates/versions.js';
 import type { Bill } from './bill.js';
 import { type BillBooks, openBooks } from './books.js';
@@ -25,5 +26,6 @@ export const BILL_TEMPLATES: Readonly<Record<TemplateVersion, typeof renderBooks
   1: (books, language) => v1.renderBill(books, limitLanguage(language)),
   2: v2.renderBill,
   3: v3.renderBill,
-  4: renderBooks,
+  4: v4.renderBill,
+  5: renderBooks,
 };

@@ -3,10 +3,10 @@
 import { ProtocolError } from '../../../core/src/errors.js';
 
 /** All but the last are released. Release 0.7.0 and earlier wrote version 1 without naming it. */
-export const TEMPLATE_VERSIONS = [1, 2, 3, 4] as const;
+export const TEMPLATE_VERSIONS = [1, 2, 3, 4, 5] as const;
 export type TemplateVersion = (typeof TEMPLATE_VERSIONS)[number];
 /** New documents are written in this version. */
-export const NEWEST_TEMPLATE: TemplateVersion = 4;
+export const NEWEST_TEMPLATE: TemplateVersion = 5;
 
 /** `named` is what the document says. Throws UNKNOWN_TEMPLATE and FILE_FORMAT. */
 export function parseTemplateVersion(named: string | undefined): TemplateVersion {

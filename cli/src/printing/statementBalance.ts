@@ -1,5 +1,5 @@
 // The balance of a statement in the terminal, for `busbar statement` and `busbar verify`.
-import { hasAmount, listBalanceLines } from '../../../bills/src/statement/balanceLines.js';
+import { hasAmount, listBalanceLines } from '../../../bills/src/templates/v4/balanceLines.js';
 import type { Told } from '../../../bills/src/statement/form.js';
 import { written } from '../../../bills/src/statement/numbers.js';
 import { messages } from '../../../messages/generated/en/statement.js';

@@ -17,12 +17,14 @@ import { writePdf } from './newest.js';
 import { findAttachment, findInformation, type PdfObjects, readObjects } from './objects.js';
 import * as v2 from './v2/file.js';
 import * as v3 from './v3/write.js';
+import * as v4 from './v4/write.js';
 
 /** A PDF of template 1 embeds no inputs. A released writer never changes (CONTRIBUTING.md). */
 export const PDF_WRITERS: Readonly<Record<Exclude<TemplateVersion, 1>, typeof writePdf>> = {
   2: v2.writePdf,
   3: v3.writePdf,
-  4: writePdf,
+  4: v4.writePdf,
+  5: writePdf,
 };
 
 const NOTHING = new Uint8Array(0);

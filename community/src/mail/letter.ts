@@ -1,13 +1,12 @@
 // The mails that carry a member's documents or a changed payment plan, as text and as HTML.
 import { listProvedDays } from '../../../bills/src/document/chart.js';
 import type { BillingDocument, Printable } from '../../../bills/src/document/model.js';
+import type { PaymentPlan, PlanPart } from '../../../bills/src/document/plan.js';
 import {
   describePart,
   describeStatement,
-  type PaymentPlan,
-  type PlanPart,
   type Wording,
-} from '../../../bills/src/document/plan.js';
+} from '../../../bills/src/templates/v4/plan.js';
 import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
 import { written } from '../../../bills/src/statement/numbers.js';
 import { magnitude, sumOf } from '../../../core/src/amount.js';

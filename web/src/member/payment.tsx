@@ -1,7 +1,8 @@
 // The member's balance and payment plan, with which their page opens, and a prepaid balance.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { describePart, type PlanPart, type Wording } from '../../../bills/src/document/plan.js';
+import type { PlanPart } from '../../../bills/src/document/plan.js';
+import { describePart, type Wording } from '../../../bills/src/templates/v4/plan.js';
 import { magnitude } from '../../../core/src/amount.js';
 import { planPart } from '../../../messages/generated/plan.js';
 import { formatCents, formatDate } from '../console/kit/format.js';

@@ -1,6 +1,6 @@
 // What the verifier says about a statement or a file of balances.
 import type { JSX } from 'preact';
-import { explainBalance, listBalanceLines } from '../../../bills/src/statement/balanceLines.js';
+import { explainBalance, listBalanceLines } from '../../../bills/src/templates/v4/balanceLines.js';
 import { spanWritten, timeWritten } from '../../../bills/src/statement/dates.js';
 import type { Community, Fault, Told } from '../../../bills/src/statement/form.js';
 import { written } from '../../../bills/src/statement/numbers.js';

@@ -1,5 +1,5 @@
 // The parts of a page that come from its letter: the member's account, the payment plan, and the
-// enclosed corrections and cancellations.
+// enclosed corrections and cancellations. Template 4 is released and never changes.
 import type { Letter } from '../../../../bills/src/document/letter.js';
 import {
   addressToHolder,
@@ -7,17 +7,15 @@ import {
   type PaymentRequest,
   type Printable,
 } from '../../../../bills/src/document/model.js';
+import { isTransfer } from '../../../../bills/src/document/plan.js';
 import {
   describePart,
   describeStatement,
-  isTransfer,
   selectHeadline,
   type Wording,
-} from '../../../../bills/src/document/plan.js';
+} from '../../../../bills/src/templates/v4/plan.js';
 import { dayWritten, spanWritten } from '../../../../bills/src/statement/dates.js';
 import { sumOf } from '../../../../core/src/amount.js';
-import { pdfMessages } from '../../../../messages/generated/all/pdf.js';
-import { planMessages } from '../../../../messages/generated/all/plan.js';
 import { drawPayment } from '../v2/payment.js';
 import {
   findTitle,
@@ -28,6 +26,7 @@ import {
 } from '../v2/presentation.js';
 import { BODY, COLOURS, HEADING, PAGE, type Sheet, SMALL, STRONG } from '../v2/sheet.js';
 import { drawLines, drawTotals } from '../v2/table.js';
+import type { PdfWords } from './words.js';
 
 /** A document that was issued with a letter. */
 export type LetterPage = Printable & { readonly letter: Letter };
@@ -66,10 +65,10 @@ export function createRequest(page: LetterPage): PaymentRequest | undefined {
 }
 
 /** The panel has the payment of the headline, and each other part of the plan gets a sentence. */
-export function drawPlan(sheet: Sheet, page: LetterPage): void {
+export function drawPlan(sheet: Sheet, page: LetterPage, { plan }: PdfWords): void {
   const { document, letter } = page;
   const wording: Wording = {
-    words: planMessages[document.language],
+    words: plan,
     formatMoney: (cents) => formatMoney(document, cents),
     formatDate: (date) => dayWritten(document.language, date),
   };
@@ -88,8 +87,11 @@ export function drawPlan(sheet: Sheet, page: LetterPage): void {
 }
 
 /** The account of a plain letter fits on one line. */
-export function drawAccountLine(sheet: Sheet, { document, letter }: LetterPage): void {
-  const { account } = pdfMessages[document.language];
+export function drawAccountLine(
+  sheet: Sheet,
+  { document, letter }: LetterPage,
+  { account }: PdfWords,
+): void {
   const figures = [
     [account.previous, letter.previousCents],
     [account.payments, sumOf(letter.movements.map(({ cents }) => cents))],
@@ -119,9 +121,9 @@ export function listShown({ document, letter, enclosed = [] }: LetterPage): Bill
   return enclosed.map((one) => one.document).filter(isShown);
 }
 
-export function drawAccount(sheet: Sheet, page: LetterPage): void {
+export function drawAccount(sheet: Sheet, page: LetterPage, words: PdfWords): void {
   const { document, letter } = page;
-  const { account, movements } = pdfMessages[document.language];
+  const { account, movements } = words;
   const shown = [document, ...listShown(page)];
   const labelDocument = (number: string): string => {
     const found = shown.find((one) => one.number === number);
@@ -163,9 +165,8 @@ export function drawAmounts(sheet: Sheet, document: BillingDocument): void {
 }
 
 /** Below the account, each document stands under its own number, date and period. */
-export function drawSection(sheet: Sheet, document: BillingDocument): void {
+export function drawSection(sheet: Sheet, document: BillingDocument, words: PdfWords): void {
   const { language, date, from, to } = document;
-  const { words } = sheet;
   sheet.y += 5;
   sheet.reserve(45);
   const facts =
@@ -174,8 +175,7 @@ export function drawSection(sheet: Sheet, document: BillingDocument): void {
   sheet.write(facts, { x: PAGE.right, y: sheet.y + 4 }, { ...SMALL, align: 'right' });
   // A document states its amounts without a sign.
   const plain = nameDocument(sheet, document);
-  const name =
-    document.grossCents < 0n ? pdfMessages[language].account.forYou({ name: plain }) : plain;
+  const name = document.grossCents < 0n ? words.account.forYou({ name: plain }) : plain;
   const width = PAGE.width - sheet.measure(facts, SMALL) - 3;
   sheet.writeParagraph(name, sheet.shrink(name, width, HEADING));
   drawReferences(sheet, document);

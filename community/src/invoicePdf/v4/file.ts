@@ -1,4 +1,5 @@
-// The PDF/A-3 file around a letter of template 4: metadata, e-invoice, proof and inputs.
+// The PDF/A-3 file around a letter of template 4: metadata, e-invoice, proof and inputs. It is
+// released and never changes.
 import PDFDocument from 'pdfkit';
 import { listProvedDays } from '../../../../bills/src/document/chart.js';
 import { concatBytes, utf8ToBytes } from '../../../../core/src/bytes.js';
@@ -16,7 +17,7 @@ import type { Embedded } from '../v2/file.js';
 import type { LetterPage } from './account.js';
 import { drawLetter, nameTitle } from './letter.js';
 import { Sheet } from '../v2/sheet.js';
-import type { PdfTemplate } from '../v3/words.js';
+import type { PdfTemplate } from './words.js';
 
 interface Attachment {
   readonly name: string;

@@ -1,10 +1,9 @@
-// The pages of a letter in template 4, from the letterhead to the page numbers.
+// The pages of a letter in template 4, from the letterhead to the page numbers. It is released and
+// never changes.
 import { magnitude } from '../../../../core/src/amount.js';
 import { dayWritten, spanWritten } from '../../../../bills/src/statement/dates.js';
 import type { BillingDocument, Printable } from '../../../../bills/src/document/model.js';
-import { selectHeadline } from '../../../../bills/src/document/plan.js';
-import { pdfMessages } from '../../../../messages/generated/all/pdf.js';
-import { planMessages } from '../../../../messages/generated/all/plan.js';
+import { selectHeadline } from '../../../../bills/src/templates/v4/plan.js';
 import { drawCharts } from '../v2/chart.js';
 import { drawAddress, drawLetterhead, WINDOW } from '../v2/letter.js';
 import { createSwissBill, drawSwissBill, SWISS_BILL_TOP } from '../v2/paymentCode.js';
@@ -20,7 +19,6 @@ import {
   STRONG,
   type TextStyle,
 } from '../v2/sheet.js';
-import type { PdfWords } from '../v3/words.js';
 import {
   createRequest,
   drawAccount,
@@ -34,6 +32,7 @@ import {
   listShown,
   showsAccount,
 } from './account.js';
+import type { PdfWords } from './words.js';
 
 const FACTS_LEFT = 118;
 const FINE: TextStyle = { ...SMALL, size: 7 };
@@ -73,7 +72,7 @@ function selectAmount(page: LetterPage, words: PdfWords): { label: string; cents
     return { label: isVoid ? words.cancelled : words.total, cents: magnitude(document.grossCents) };
   }
   const { label, cents } = selectHeadline(letter);
-  return { label: planMessages[document.language].labels[label], cents };
+  return { label: words.plan.labels[label], cents };
 }
 
 function drawTitle(sheet: Sheet, page: LetterPage, words: PdfWords): void {
@@ -81,9 +80,7 @@ function drawTitle(sheet: Sheet, page: LetterPage, words: PdfWords): void {
   const { label, cents } = selectAmount(page, words);
   // Beside an amount that is not the document's own, its title would mislead.
   const isWhole = showsAccount(page) && !isPlain(page);
-  const title = isWhole
-    ? pdfMessages[page.document.language].account.letter
-    : nameTitle(page, words);
+  const title = isWhole ? words.account.letter : nameTitle(page, words);
   const large = { size: 22, isBold: true };
   sheet.write(title, { x: PAGE.left, y }, sheet.shrink(title, 100, large));
   sheet.write(label, { x: PAGE.right, y: y - 8 }, { ...SMALL, size: 9, align: 'right' });
@@ -97,7 +94,7 @@ function drawTitle(sheet: Sheet, page: LetterPage, words: PdfWords): void {
 function explainPayment({ document, letter, cancellation }: LetterPage, words: PdfWords): string {
   const { language } = document;
   if (cancellation === undefined)
-    return pdfMessages[language].account.elsewhere({ number: letter.documents[0]?.number ?? '' });
+    return words.account.elsewhere({ number: letter.documents[0]?.number ?? '' });
   const { number, date } = cancellation.document;
   return words.cancelledBy({ number, date: dayWritten(language, date) });
 }
@@ -105,9 +102,9 @@ function explainPayment({ document, letter, cancellation }: LetterPage, words: P
 function drawBody(sheet: Sheet, page: LetterPage, words: PdfWords): void {
   const { document } = page;
   if (showsAccount(page) && !isPlain(page)) {
-    drawPlan(sheet, page);
-    drawAccount(sheet, page);
-    drawSection(sheet, document);
+    drawPlan(sheet, page, words);
+    drawAccount(sheet, page, words);
+    drawSection(sheet, document, words);
   } else {
     if (!showsAccount(page)) sheet.writeParagraph(explainPayment(page, words), BODY);
     drawReferences(sheet, document);
@@ -115,12 +112,13 @@ function drawBody(sheet: Sheet, page: LetterPage, words: PdfWords): void {
     drawAmounts(sheet, document);
   }
   if (showsAccount(page) && isPlain(page)) {
-    drawPlan(sheet, page);
-    drawAccountLine(sheet, page);
+    drawPlan(sheet, page, words);
+    drawAccountLine(sheet, page, words);
   }
   for (const other of listShown(page)) {
     // The reason of a reissue is the same on all its documents.
-    drawSection(sheet, other.reason === document.reason ? { ...other, reason: undefined } : other);
+    const shown = other.reason === document.reason ? { ...other, reason: undefined } : other;
+    drawSection(sheet, shown, words);
     sheet.writeParagraph(other.remarks.join('\n'), SMALL);
   }
 }

@@ -1,6 +1,9 @@
 // A statement's opening balance, top-ups, payouts, transfers, bills and closing balance.
 import type { JSX } from 'preact';
-import { explainBalance, listBalanceLines } from '../../../../bills/src/statement/balanceLines.js';
+import {
+  explainBalance,
+  listBalanceLines,
+} from '../../../../bills/src/templates/v4/balanceLines.js';
 import type { BalancePart } from '../../../../bills/src/statement/form.js';
 import { digitsOf } from '../../../../bills/src/statement/numbers.js';
 import { Section } from '../../kit/section.js';

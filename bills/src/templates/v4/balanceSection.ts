@@ -1,15 +1,21 @@
-// The balance on a statement's page, in the newest template.
-import { statementMessages } from '../../../messages/generated/all/statement.js';
-import type { Language } from '../../../messages/generated/languages.js';
-import { explainBalance, listBalanceLines } from './balanceLines.js';
-import { timeWritten } from './dates.js';
-import type { Told } from './form.js';
-import { escaped, figure } from './markup.js';
-import { written } from './numbers.js';
+// The balance on a statement's page in template 4. It is released and never changes.
+import { timeWritten } from '../../statement/dates.js';
+import type { Told } from '../../statement/form.js';
+import { escaped, figure } from '../../statement/markup.js';
+import { written } from '../../statement/numbers.js';
+import type { Edition } from '../v2/page.js';
+import type * as v2 from '../v2/statementWords.js';
+import { type BalanceWords, explainBalance, listBalanceLines } from './balanceLines.js';
 
-export function renderBalance({ balance, community }: Told, language: Language): string {
+export interface StatementWords extends v2.StatementWords {
+  readonly balance: BalanceWords;
+}
+
+export function renderBalance(
+  { balance, community }: Told,
+  { language, words: { balance: words, page } }: Edition<StatementWords>,
+): string {
   if (balance === undefined) return '';
-  const { balance: words, page } = statementMessages[language];
   const rows = listBalanceLines(balance, words).map(({ field, label, time, amount, decimals }) => {
     const cells = [
       escaped(label),

@@ -1,9 +1,14 @@
 // The lines of a statement's balance, for its page, the web UI, the verifier and the terminal.
-import type { messages } from '../../../messages/generated/en/statement.js';
-import type { BalancePart, Movement } from './form.js';
-import { rounded } from './numbers.js';
+// They belong to template 4, which is released and never changes.
+import type { BalancePart, Movement } from '../../statement/form.js';
+import { rounded } from '../../statement/numbers.js';
 
-export type BalanceWords = (typeof messages)['balance'];
+type Label = 'opening' | 'topUp' | 'payout' | 'ownPayout' | 'bills' | 'other' | 'closing';
+type Transfer = (values: { readonly account: string }) => string;
+
+export type BalanceWords = Readonly<
+  Record<'title' | Label | 'note' | 'otherNote', string> & Record<'sent' | 'received', Transfer>
+>;
 
 export interface BalanceLine {
   /** Its field in the statement. */
