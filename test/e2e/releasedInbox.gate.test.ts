@@ -57,7 +57,8 @@ function moveServers({ dir }: Community, { form }: Eda, providerPort: number): v
     'UPDATE meta SET value = json_set(value, ?, CAST(? AS INT)) WHERE name = ?',
   );
   const setSource = database.prepare(
-    "UPDATE inbox_sources SET settings = json_set(settings, '$.port', CAST(? AS INT), '$.certificate', ?)",
+    `UPDATE inbox_sources
+     SET settings = json_set(settings, '$.port', CAST(? AS INT), '$.certificate', ?)`,
   );
   const results = [
     setMeta.run('$.port', providerPort, 'mail'),
