@@ -238,7 +238,7 @@ test('the findings of enclosed documents are joined without repeats', () => {
 test('a correction names a raise of closed days, and a lowered fee is valid', async () => {
   moveTo('2025-08-05');
   await publish(formatTariff('2025-04-01', '0.15', '0.12'));
-  await saveFee({ id: 2, from: '2025-06-01', amount: '1' });
+  await saveFee({ id: 2, from: '2025-06-01', changesFrom: '2025-06-01', amount: '1' });
   const [buyer = [], , third = []] = await bill('2025-07-01', '2025-07-31');
   const corrected = buyer.find(({ document }) => document.corrects[0] && !document.source);
   assert.match(describe(corrected), /costs 0\.15 EUR instead of 0\.12 EUR.* costs you 2\.88 EUR$/m);

@@ -119,7 +119,7 @@ function playYears(register: Register, seed: number): void {
       firstDay,
       lastDay,
     };
-    saveFee(register, fee, { id });
+    saveFee(register, fee, { id, changeDay: 0 });
   };
   for (const one of facts) changeMember(one);
   for (let i = 0; i < 5; i++) changeFee();

@@ -14,6 +14,7 @@ export async function saveFee(
   const { name, per, each, members } = fee;
   const saved = await site.call('fees_save', {
     id,
+    changesFrom: formatDay(fee.from),
     name,
     per,
     each,

@@ -5,6 +5,7 @@ import type { ListedFee } from '../../../formats/src/prices/listedFee.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { defineMeta, type Register } from '../register/database.js';
+import { findLastClosedDay } from '../register/memberFacts.js';
 
 export const MAX_FEES = 500;
 /** The last day of what has no end. */
@@ -80,8 +81,18 @@ function checkFee(register: Register, fee: NewFee): void {
 export interface FeeChange {
   /** The fee that is changed; without it, a fee is added. */
   readonly id?: number | undefined;
-  /** The earlier days keep the fee as it was. Without it, the change holds for all its days. */
+  /** The earlier days keep the fee as it was. By default, the billed days do. */
   readonly changeDay?: number | undefined;
+}
+
+/** Undefined where the change only renames the fee or moves its days, or nothing of it is billed. */
+function findChangeDay(register: Register, old: Fee, given: DatedFee): number | undefined {
+  const describe = (fee: ListedFee): string =>
+    [fee.cents, fee.vatPpm, describeScope({ ...fee, name: '' })].join();
+  const openDay = (findLastClosedDay(register) ?? -1) + 1;
+  const isBilled = register.get('SELECT 1 FROM fee_items WHERE series = ? LIMIT 1', old.series);
+  if (!isBilled || old.firstDay >= openDay || describe(old) === describe(given)) return undefined;
+  return Math.max(openDay, given.firstDay);
 }
 
 /** Returns the id. Throws NOT_FOUND, USAGE, CONFLICT, TOO_LARGE. */
@@ -89,9 +100,9 @@ export function saveFee(register: Register, given: DatedFee, change: FeeChange =
   return register.transact(() => {
     const old = change.id === undefined ? undefined : selectFee(register, change.id);
     let fee: NewFee = { ...old, ...given };
-    const { changeDay } = change;
-    if (old !== undefined && changeDay !== undefined) {
-      if (changeDay <= old.firstDay || changeDay > old.lastDay)
+    const changeDay = change.changeDay ?? (old && findChangeDay(register, old, given));
+    if (old !== undefined && changeDay !== undefined && changeDay > old.firstDay) {
+      if (changeDay > old.lastDay)
         throw new ExplainedError('USAGE', explain('errors.fees.changeOutside'));
       writeFee(register, { ...old, lastDay: changeDay - 1 });
       fee = { ...given, series: old.series, fileDay: old.fileDay, firstDay: changeDay };

@@ -107,7 +107,7 @@ export const feesRoutes = {
     scope: 'billing',
     params: z.strictObject({
       id: id.optional(),
-      changesFrom: day.optional().describe('The day from which the change of fee `id` holds.'),
+      changesFrom: day.optional().describe('Of fee `id`. Default: its first unbilled day.'),
       name: createText(MAX_NAME_CHARS),
       amount: feeFields.cents.describe(
         'In the currency before VAT, such as "12.50". Negative for a credit.',
