@@ -246,7 +246,7 @@ test("the annual report names nobody; a statement is in its member's language", 
       (await reportsRoutes.reports_annual.run(context as never, wish)).bytes,
     );
     assert.match(text, expected[language]);
-    assert.match(text, /8[.,]00.*4[.,]00.*20.%.*M3/s);
+    assert.match(text, /8[.,]00.*4[.,]00.*20.%/s);
     assert.doesNotMatch(text, /Member \d/);
   }
   const { path } = await reportsRoutes.reports_statements.run(context as never, YEAR);

@@ -162,12 +162,12 @@ export function drawTable(sheet: Sheet, table: Table): void {
   }
 }
 
-export const listEnergyTitles = (language: Language): string[] => {
+const listEnergyTitles = (language: Language): string[] => {
   const { used, bought, generated, sold } = reportsMessages[language].energy;
   return [used, bought, generated, sold];
 };
 
-export const listEnergyCells = (language: Language, energy: Energy): string[] =>
+const listEnergyCells = (language: Language, energy: Energy): string[] =>
   [energy.used, energy.bought, energy.generated, energy.sold].map((one) =>
     formatKwh(language, one),
   );

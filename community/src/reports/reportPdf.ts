@@ -1,4 +1,4 @@
-// The annual report for the general meeting. It names nobody: its last pages list member numbers.
+// The annual report for the general meeting. It is handed out, so it has no member's figures.
 import { printMinimal } from '../../../core/src/decimal.js';
 import { dayWritten, spanWritten } from '../../../bills/src/statement/dates.js';
 import { MARKS } from '../../../bills/src/statement/numbers.js';
@@ -8,7 +8,6 @@ import { prepareLogo } from '../invoicePdf/logo.js';
 import { formatCents, formatMoney } from '../invoicePdf/v2/presentation.js';
 import { PAGE, type Sheet } from '../invoicePdf/v2/sheet.js';
 import { formatCaveats, isDiscrepancy } from './caveats.js';
-import { NOBODY } from './energyStore.js';
 import {
   createPdf,
   drawCaveats,
@@ -23,8 +22,6 @@ import {
   formatKwh,
   formatMonthTick,
   formatShare,
-  listEnergyCells,
-  listEnergyTitles,
   type Printing,
 } from './pdfParts.js';
 import type { Report } from './report.js';
@@ -171,32 +168,6 @@ function drawAssets(sheet: Sheet, printing: Printing, report: Report): void {
     drawNote(sheet, text);
 }
 
-function drawMembers(sheet: Sheet, printing: Printing, { members, energy }: Report): void {
-  const { language, currency } = printing;
-  const words = reportsMessages[language].energy;
-  if (members.length === 0) return;
-  // On pages of their own, they can be left out of the copies for the meeting.
-  startPage(sheet);
-  drawHeading(sheet, `${words.byMember} (kWh)`);
-  const grossCents = members.reduce((sum, row) => sum + row.grossCents, 0n);
-  const listCells = (label: string, row: Parameters<typeof listEnergyCells>[1], cents: bigint) => [
-    label,
-    ...listEnergyCells(language, row),
-    formatCents(printing, cents),
-  ];
-  drawTable(sheet, {
-    widths: [24, 28, 24, 28, 29],
-    head: [words.member, ...listEnergyTitles(language), `${words.billed}, ${currency}`],
-    rows: [
-      ...members.map((row) => ({
-        cells: listCells(row.id === NOBODY ? words.nobody : row.number, row, row.grossCents),
-      })),
-      { cells: listCells(words.total, energy.total, grossCents), isSum: true },
-    ],
-  });
-  drawNote(sheet, words.billedHint);
-}
-
 export function createReportPdf(printing: Printing, report: Report): Promise<Uint8Array> {
   const { community, logo, language, date } = printing;
   const words = reportsMessages[language].pdf;
@@ -215,6 +186,5 @@ export function createReportPdf(printing: Printing, report: Report): Promise<Uin
     drawMoney(sheet, printing, report);
     drawAssets(sheet, printing, report);
     drawVat(sheet, printing, report);
-    drawMembers(sheet, printing, report);
   });
 }
