@@ -88,6 +88,21 @@ export function isIssuedNearby(
   });
 }
 
+/** The operator may credit a transfer when the member announces it, or after seeing it online. */
+const BY_HAND_WITHIN_MS = 10 * DAY_MS;
+
+/** Whether the account got that amount at about that time, and not for a bank's entry. */
+export function isIssuedByHand(payment: HomePayment, history: IssueHistory): boolean {
+  const prefix = formatKey({ kind: 'issue', ...payment, reference: '' });
+  const ofBank = prefix + toHex(utf8ToBytes('bank '));
+  const fromMs = history.toChainTime(parseDay(payment.day) - BY_HAND_WITHIN_MS);
+  const untilMs = history.toChainTime(parseDay(payment.day) + DAY_MS + BY_HAND_WITHIN_MS);
+  for (const [key, ms] of history.times)
+    if (key.startsWith(prefix) && !key.startsWith(ofBank) && fromMs <= ms && ms <= untilMs)
+      return true;
+  return false;
+}
+
 /** Gives each payment its issue, and matches each issue on the chain to one payment at most. */
 export function identifyPayments<P extends HomePayment>(
   payments: readonly P[],

@@ -13,7 +13,7 @@ import type { Register } from '../register/database.js';
 import { listMembers } from '../register/members.js';
 import { type Actor, bytesOf } from '../../../operator/src/signing/submit.js';
 import { type Entry, listEntries, saveOutcome } from './entries.js';
-import { isIssuedNearby } from './identity.js';
+import { isIssuedByHand, isIssuedNearby } from './identity.js';
 import { hasWithdrawnPayment } from './imports.js';
 import type { ImportOptions } from './importStatement.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
@@ -49,13 +49,13 @@ function markIssued({ register }: Office, { id }: Entry): void {
   );
 }
 
-/** Lists a top-up for the operator if its home holds that many points without a payment. */
-function holdTopup(register: Register, { id, member, cents }: Entry): boolean {
+/** Lists a top-up for the operator if its home got as many points by hand, or without a payment. */
+function holdTopup(register: Register, { id, member, cents }: Entry, isByHand: boolean): boolean {
   return register.transact(() => {
     const unpaid = listPointsDue(register).find((one) => one.member === (member ?? 0));
     // A withdrawn file may have been read with another amount.
     const leastCents = hasWithdrawnPayment(register, member) ? 1n : cents;
-    if ((unpaid?.cents ?? 0n) < leastCents) return false;
+    if (!isByHand && (unpaid?.cents ?? 0n) < leastCents) return false;
     reverseAssignment(register, id);
     saveOutcome(register, id, { state: 'unmatched', reason: 'issued', member });
     return true;
@@ -101,13 +101,16 @@ export async function markIssuedTopups(office: Office) {
     ({ payment }) =>
       payment.entry.reason !== 'chosen' &&
       payment.entry.reason !== 'unissued' &&
-      (isIssuedNearby(payment, plan.audit, MAX_SHIFT_DAYS) ||
+      (isIssuedByHand(payment, plan.audit) ||
+        isIssuedNearby(payment, plan.audit, MAX_SHIFT_DAYS) ||
         hasWithdrawnPayment(office.register, payment.entry.member)),
   );
   // Whoever issued them may have had no register, or was interrupted.
   if (issued.length + doubtful.length > 0)
     await postRecentChanges(actor.client, office.register, plan.audit.fromMs);
-  const held = doubtful.filter(({ payment }) => holdTopup(office.register, payment.entry));
+  const held = doubtful.filter(({ payment }) =>
+    holdTopup(office.register, payment.entry, isIssuedByHand(payment, plan.audit)),
+  );
   const found = open.filter((one) => !held.includes(one));
   return { actor, plan: { ...plan, found }, openCount: found.length };
 }

@@ -188,12 +188,12 @@ function createRanking(register: Register) {
       (run): Candidate => ({ target: { kind: 'run', run }, score: 5 }),
     );
     // Assigning such an entry as a top-up would issue its points a second time.
-    const earlier = pointsDue
-      .filter(({ cents }) => cents === entry.cents)
-      .map(({ member }): Candidate => {
-        const score = scores.has(member) || member === entry.member ? 5 : 1;
-        return { target: { kind: 'points', member }, member: member || undefined, score };
-      });
+    const holders = pointsDue.filter(({ cents }) => cents === entry.cents).map((one) => one.member);
+    if (entry.reason === 'issued') holders.push(entry.member ?? 0);
+    const earlier = [...new Set(holders)].map((member): Candidate => {
+      const score = scores.has(member) || member === entry.member ? 5 : 1;
+      return { target: { kind: 'points', member }, member: member || undefined, score };
+    });
     const accounts = found.flatMap((member) => {
       const isEarlier = earlier.some((one) => one.member === member.id);
       return rateAccount(

@@ -7,6 +7,7 @@ import {
   type HomePayment,
   type IdentifiedPayment,
   identifyPayments,
+  isIssuedByHand,
   isIssuedNearby,
   type IssueHistory,
   SEARCH_MARGIN_MS,
@@ -43,7 +44,7 @@ export async function readIssueHistory(
 }
 
 export interface TopupPlan<P> {
-  readonly audit: Audit;
+  readonly audit: IssueHistory & Audit;
   /** In the order of the payments. */
   readonly found: readonly IdentifiedPayment<P>[];
 }
@@ -66,9 +67,9 @@ export async function planTopups<P extends HomePayment>(
 export function listDoubtfulTopups<P extends HomePayment>({ audit, found }: TopupPlan<P>): P[] {
   const times = new Map(audit.times);
   for (const { change } of found) times.delete(formatKey(change));
-  return found.flatMap(({ payment, issuedAs }) =>
-    issuedAs === undefined && isIssuedNearby(payment, { times }, MAX_SHIFT_DAYS) ? [payment] : [],
-  );
+  return found
+    .flatMap(({ payment, issuedAs }) => (issuedAs === undefined ? [payment] : []))
+    .filter((one) => isIssuedByHand(one, audit) || isIssuedNearby(one, { times }, MAX_SHIFT_DAYS));
 }
 
 /** Issues the others. */
