@@ -130,7 +130,7 @@ export async function runMonthExamples(t: TestContext, installed: Installed): Pr
 
   const [whole] = await site.call('bank_files', { run: 1 });
   const { id, count } = whole ?? assert.fail();
-  await site.call('bank_file_cancel', { id });
+  await site.call('bank_file_cancel', { id, isStopped: true });
   const invoices = await site.call('billing_documents', { run: 1, member: files.MEMBERS });
   await site.call('bank_file_create', { run: 1, kind: 'debit', item: invoices[0]?.number });
   const stderr = new RegExp(`in no file: ${count - 1}\\b.* under Bank`);

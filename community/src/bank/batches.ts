@@ -89,11 +89,14 @@ export function loadBankFile(register: Register, id: number): BankFile {
   return { ...batch, name: `${kind}s-${date}-${id}.xml`, xml };
 }
 
-/** Frees the items that no statement has shown. Throws NOT_FOUND, CONFLICT. */
-export function cancelBatch(register: Register, id: number): void {
+/** Frees the items that no statement has shown. Throws NOT_FOUND, CONFLICT, CHECK_FAILED. */
+export function cancelBatch(register: Register, id: number, isStopped = false): void {
   register.transact(() => {
     if (requireBatch(register, id).state !== 'pending')
       throw new ExplainedError('CONFLICT', explain('errors.bank.fileExecuted', { id }));
+    // A file is backed up when it is first downloaded.
+    if (!isStopped && register.get('SELECT 1 FROM bank_batches WHERE id = ? AND isBackedUp', id))
+      throw new ExplainedError('CHECK_FAILED', explain('errors.bank.fileDownloaded', { id }));
     register.run('UPDATE bank_batches SET isCancelled = 1 WHERE id = ?', id);
     const members = listOrders(register, 'batch = ?', id).map(({ member }) => member);
     for (const member of new Set(members)) settleAccount(register, member);

@@ -220,7 +220,7 @@ async function cancelAndReissue(office: Reader, wish: ReissueWish): Promise<Reis
     prepared.set(number, await chooseKindOfRun(register, number).prepareReissue(office, run, wish));
   }
   const work = (): ReissueResult => {
-    for (const id of wish.stoppedFiles ?? []) cancelBatch(register, id);
+    for (const id of wish.stoppedFiles ?? []) cancelBatch(register, id, true);
     // A member may have been edited meanwhile.
     const cases = listCases(register, wish);
     const opened = [...prepared].map(([run, open]) => ({

@@ -85,9 +85,15 @@ export const bankFileRoutes = {
     summary: 'Cancels a file that the bank has not executed, which frees its items.',
     scope: 'bank',
     isStable: true,
-    params: z.strictObject({ id }),
+    params: z.strictObject({
+      id,
+      isStopped: z
+        .boolean()
+        .optional()
+        .describe('Needed after a download: it was never uploaded, or was rejected or deleted.'),
+    }),
     describe: (params) => `file ${params.id}`,
-    run: ({ register }, params) => cancelBatch(register, params.id),
+    run: ({ register }, params) => cancelBatch(register, params.id, params.isStopped),
   }),
   bank_file_confirm: defineAction({
     summary: 'Books a file as executed without a statement, or takes that back.',

@@ -19,6 +19,7 @@ type File = ResultOf<'bank_files'>[number];
 function FileSheet({ file, onClose }: { readonly file: File; readonly onClose: () => void }) {
   const { id, kind, date, cents, state } = file;
   const action = useAction();
+  const [isStopped, setStopped] = useState(false);
   const offer = (label: string, work: () => Promise<unknown>): JSX.Element => (
     <div class="actions">
       <Button action={action} text={label} work={() => work().then(onClose)} />
@@ -34,9 +35,13 @@ function FileSheet({ file, onClose }: { readonly file: File; readonly onClose: (
       {state === 'pending' && <p class="bank-hint">{words().whenConfirm}</p>}
       {state === 'pending' && (
         <>
+          <label class="switch field">
+            <input type="checkbox" checked={isStopped} onChange={() => setStopped(!isStopped)} />
+            {words().isStopped}
+          </label>
           {offer(
             file.pending < file.count ? words().rest({ n: file.pending }) : words().cancel,
-            () => call('bank_file_cancel', { id }),
+            () => call('bank_file_cancel', { id, isStopped }),
           )}
           <p class="bank-hint">{words().whenCancel}</p>
         </>
