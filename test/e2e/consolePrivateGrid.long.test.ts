@@ -144,8 +144,8 @@ step('the meter is replaced, and a wrong reading of the new one is corrected', a
 step('a debtor is not erased without a warning, and VAT may have a decimal comma', async () => {
   await openMember(NAME);
   await press('Erase');
-  await see('The prepaid balance is -€2.30.');
-  await see('The meter is still being billed.');
+  await see('prepaid balance is -2.30 EUR');
+  await see('meter is still being billed');
   await ui.findDialog().locator('form:invalid').waitFor();
   await submit('Cancel');
 

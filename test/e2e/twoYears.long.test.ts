@@ -211,7 +211,10 @@ async function erase({ site, centre, genesis }: Street, { id, account }: Home | 
   const amount = (Number(cents) / 100).toFixed(2);
   const { name } = (await site.call('members_get', { id })).details;
   const preview = [PROGRAM, 'members', 'erase', name, '--dir', site.dir];
-  assert.match(String(spawnSync(process.execPath, preview).stdout), RegExp(`with ${amount} EUR`));
+  assert.match(
+    String(spawnSync(process.execPath, preview).stdout),
+    RegExp(`balance is ${amount} EUR`),
+  );
   await site.call('points_payOut', { id, amount, means: 'cash', reference: createReference() });
   await site.call('members_erase', { id, force: true });
 }

@@ -67,7 +67,7 @@ export function register(program: Command): void {
   add('erase', 'erase a member for good, and list what remains', formatExample('erase M1 --yes'))
     .argument('<member>', WHO)
     .option('--yes', 'erase; without it the command only shows what would happen')
-    .option('--force', 'erase despite unbilled days, open items, corrections or a recent debit')
+    .option('--force', 'erase despite what is unbilled, unpaid or prepaid, or a recent debit')
     .option('--delete-set-aside', "also delete the community's folders that were set aside")
     .action(run.runMemberErase);
   add('retention', 'show or set how long data are kept', formatExample('retention'))
@@ -81,5 +81,6 @@ export function register(program: Command): void {
       'years for which invoices are kept',
       wholeOption('--invoice-years', { min: 1, max: 50 }),
     )
+    .option('--yes', 'agree to a shorter period; without it the command names what would go')
     .action(run.runRetention);
 }

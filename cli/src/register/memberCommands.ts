@@ -45,6 +45,10 @@ import {
 import { listMembers, type Member } from '../../../community/src/register/members.js';
 import { normaliseName } from '../../../community/src/register/normaliseName.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';
+import { computeKeptDays } from '../../../community/src/office/retention.js';
+import { fetchAccountObstacles } from '../../../community/src/prepaid/balances.js';
+import { formatDay } from '../../../bills/src/sharing/calendar.js';
+import { openClient } from '../../../operator/src/connection/client.js';
 import { deleteSetAside, listSetAside } from '../../../community/src/office/setAside.js';
 import {
   type Retention,
@@ -260,9 +264,12 @@ export const runMemberErase = (
   useRegister(options.dir, async (register) => {
     const member = selectMember(register, who);
     const erased = options.yes === true;
-    const obstacles = listObstacles(register, member).map(({ reason }) => formatEnglish(reason));
+    const onChain = await fetchAccountObstacles(register, member, () => openClient(options));
+    const obstacles = listObstacles(register, member, onChain).map(({ reason }) =>
+      formatEnglish(reason),
+    );
     const erasure = erased
-      ? eraseMember(register, member, options.force)
+      ? eraseMember(register, member, options.force, onChain)
       : previewErasure(register, member);
     if (erased && options.deleteSetAside === true) deleteSetAside(register);
     const { points, days, sourceFiles, profiles } = erasure;
@@ -285,10 +292,29 @@ export const runMemberErase = (
     prepareConsole(register);
   });
 
-export const runRetention = (options: Options & Partial<Retention>): Promise<void> =>
+function refuseRetention(register: Register, retention: Retention): never {
+  const { expiryDay, invoicesBeforeDay } = computeKeptDays(new Date(register.now()), retention);
+  const describe = (rows: string, day: number, unit: string): string => {
+    const { length } = register.all(`SELECT ${rows} WHERE day < ?`, day);
+    return `before ${formatDay(day)} (${formatCount(length, unit)})`;
+  };
+  throw new ReportedFailure(
+    'CHECK_FAILED',
+    'nothing was changed: these periods delete for good the values ' +
+      `${describe('DISTINCT day FROM deliveries', expiryDay, 'day')}, with their files and former ` +
+      `members, and the books ${describe('id FROM documents', invoicesBeforeDay, 'document')}. ` +
+      'Unbilled days and unpaid invoices stay. Add --yes to agree',
+  );
+}
+
+export const runRetention = (
+  options: Options & Partial<Retention & { yes: boolean }>,
+): Promise<void> =>
   useRegister(options.dir, (register) => {
     const old = readRetention(register);
     const { valueMonths = old.valueMonths, invoiceYears = old.invoiceYears } = options;
+    if ((valueMonths < old.valueMonths || invoiceYears < old.invoiceYears) && options.yes !== true)
+      refuseRetention(register, { valueMonths, invoiceYears });
     if ((options.valueMonths ?? options.invoiceYears) !== undefined)
       writeRetention(register, { valueMonths, invoiceYears });
     if (options.json === true) return printJson({ valueMonths, invoiceYears });

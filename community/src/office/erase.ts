@@ -62,7 +62,13 @@ const OF_MEMBER = `deliveries WHERE point IN (SELECT point FROM points WHERE mem
       AND other.direction = deliveries.direction
       AND day BETWEEN coalesce(other.firstDay, day) AND coalesce(other.lastDay, day))`;
 
-export const listObstacles = (register: Register, member: Member): Obstacle[] => [
+/** `onChain` are those of `fetchAccountObstacles`. */
+export const listObstacles = (
+  register: Register,
+  member: Member,
+  onChain: Obstacle[] = [],
+): Obstacle[] => [
+  ...onChain,
   ...EXTENSIONS.flatMap((extension) => extension.listObstacles?.(register, member) ?? []),
   ...listRefundObstacles(register, member.id),
 ];
@@ -211,9 +217,16 @@ export function recordErasures(register: Register, members: readonly Member[]): 
 }
 
 /** Throws NOT_READY for an obstacle. `force` overrides those that allow it. */
-export function eraseMember(register: Register, member: Member, force = false): Erasure {
+export function eraseMember(
+  register: Register,
+  member: Member,
+  force = false,
+  onChain: Obstacle[] = [],
+): Erasure {
   const erasure = register.transact(() => {
-    const obstacles = listObstacles(register, member).filter((one) => !(force && one.canForce));
+    const obstacles = listObstacles(register, member, onChain).filter(
+      (one) => !(force && one.canForce),
+    );
     if (obstacles.length > 0) {
       const reasons = obstacles
         .map(({ reason }) => reason)

@@ -11,6 +11,7 @@ import {
   NEEDS_SCRUB_META,
   readFirstKeptDay,
   readRetention,
+  type Retention,
   RETENTION_DAY_META,
 } from '../register/settings.js';
 import { DROP_SOURCES } from '../register/sources.js';
@@ -54,15 +55,18 @@ function listFormerMembers(register: Register, beforeDay: number, graceMs: numbe
 const countChanges = (register: Register): number =>
   register.get<{ count: number }>('SELECT total_changes() AS count')?.count ?? 0;
 
+/** The first days that are kept. Whole months expire, so the database is rewritten once a month. */
+export const computeKeptDays = (now: Date, { valueMonths, invoiceYears }: Retention) => ({
+  expiryDay: Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - valueMonths) / DAY_MS,
+  invoicesBeforeDay: Date.UTC(now.getUTCFullYear() - invoiceYears, 0) / DAY_MS,
+});
+
 export function applyRetention(register: Register): void {
   const now = new Date(register.now());
   const today = Math.floor(now.getTime() / DAY_MS);
   if (register.readMeta(RETENTION_DAY_META) === today || !isDateTrusted(register)) return;
-  const { valueMonths, invoiceYears } = readRetention(register);
+  const { expiryDay, invoicesBeforeDay } = computeKeptDays(now, readRetention(register));
   const graceMs = now.getTime() - RETENTION_GRACE_DAYS * DAY_MS;
-  // Whole months expire at once, so that the database is rewritten once a month at most.
-  const expiryDay = Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - valueMonths) / DAY_MS;
-  const invoicesBeforeDay = Date.UTC(now.getUTCFullYear() - invoiceYears, 0) / DAY_MS;
   const hasDeleted = register.transact(() => {
     register.writeMeta(RETENTION_DAY_META, today);
     const changesBefore = countChanges(register);

@@ -1,6 +1,8 @@
 // The prepaid balances of households: what they hold, what they owe, and whose money is running
 // out (docs/operators/prepaid.md).
 import { divHalfAway, largest, sumOf } from '../../../core/src/amount.js';
+import { printFixed } from '../../../core/src/decimal.js';
+import { ignoreRefusal } from '../../../core/src/errors.js';
 import { takesMeters } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
 import { DAY_MS } from '../../../core/src/time.js';
@@ -9,8 +11,13 @@ import { type Account, accountsOf, nameOfHome } from '../../../operator/src/conn
 import { type Parameters, scaleOf } from '../../../operator/src/connection/client.js';
 import { finalTime } from '../../../operator/src/signing/submit.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { listMembers } from '../register/members.js';
+import { explain } from '../../../messages/src/explanation.js';
+import type { Register } from '../register/database.js';
+import type { Obstacle } from '../register/extension.js';
+import { listMembers, type Member } from '../register/members.js';
+import { findSettings } from '../register/settings.js';
 import type { Office } from '../register/office.js';
+import { computeUnitsPerCent } from '../bank/pointLedger.js';
 import { sumBetween } from './collect.js';
 import { skipExpired } from '../register/history.js';
 
@@ -44,6 +51,33 @@ export const computeBalance = ({ available, locked, receivable, arrears }: Accou
 
 export const convertToCents = (parameters: Parameters, units: bigint): bigint =>
   divHalfAway(units * 100n, 10n ** BigInt(scaleOf(parameters).money));
+
+/** Why a member should not be erased, as far as only the chain knows it. */
+export async function fetchAccountObstacles(
+  register: Register,
+  { account }: Member,
+  connect: () => RpcClient,
+): Promise<Obstacle[]> {
+  if (account === '' || findSettings(register) !== undefined) return [];
+  const fetchReasons = async () => {
+    const client = connect();
+    const parameters = await client.call('chain_parameters', {});
+    const found = (await accountsOf(client)).find((one) => one.account === account);
+    if (found === undefined) return [];
+    const { meter } = await client.call('account_get', { account });
+    // The console clears less than a cent by itself.
+    const cents = computeBalance(found) / computeUnitsPerCent(parameters);
+    const amount = `${printFixed(cents, 2)} ${parameters.money.currency}`;
+    return [
+      ...(cents === 0n ? [] : [explain('errors.office.hasBalance', { amount })]),
+      ...(meter?.market ? [explain('errors.office.hasMeter')] : []),
+    ];
+  };
+  const reasons = (await fetchReasons().catch(ignoreRefusal)) ?? [
+    explain('errors.office.balanceUnknown'),
+  ];
+  return reasons.map((reason) => ({ reason, canForce: true }));
+}
 
 export async function mapHomes<Result>(
   homes: readonly Account[],

@@ -27,6 +27,7 @@ import {
 import { listRoster } from '../roster.js';
 import { countHolders } from '../../recovery/status.js';
 import { eraseMember, listBackups, listObstacles, previewErasure } from '../../office/erase.js';
+import { fetchAccountObstacles } from '../../prepaid/balances.js';
 import { describeMember, exportMember } from '../../office/exportMember.js';
 import { checkRegister } from '../../importing/importMembers.js';
 import { MAX_FIELD_CHARS } from '../../register/limits.js';
@@ -327,7 +328,8 @@ const registerRoutes = {
       const forgetsAccount = member.account !== '' && (await hasRetention(client));
       const { points, days, sourceFiles, profiles } = previewErasure(register, member);
       const backups = listBackups(register).length;
-      const [copies, obstacles] = [countHolders(config), listObstacles(register, member)];
+      const onChain = await fetchAccountObstacles(register, member, () => client);
+      const [copies, obstacles] = [countHolders(config), listObstacles(register, member, onChain)];
       const remains = { backups, copies, setAside: listSetAside(register) };
       return { points, days, sourceFiles, profiles, ...remains, obstacles, forgetsAccount };
     },
@@ -351,8 +353,9 @@ const registerRoutes = {
     describe: describeOne,
     async run(office, params) {
       const member = requireMember(office.register, params.id);
+      const onChain = await fetchAccountObstacles(office.register, member, () => office.client);
       try {
-        eraseMember(office.register, member, params.force);
+        eraseMember(office.register, member, params.force, onChain);
         if (params.deletesSetAside) deleteSetAside(office.register);
       } finally {
         // An erasure can fail after the member is gone, and cannot be repeated then.

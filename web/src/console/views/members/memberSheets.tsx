@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { SHARING_PRICE_DECIMALS } from '../../../../../core/src/sharingTariff.js';
 import { consolePart } from '../../../../../messages/generated/console.js';
 import { selectWords } from '../../../show/language.js';
-import { unit, writeAmount, money } from '../../../show/numbers.js';
+import { unit, writeAmount } from '../../../show/numbers.js';
 import { hrefOf } from '../../../source/route.js';
 import { call } from '../../kit/api.js';
 import { Field } from '../../kit/controls.js';
@@ -15,7 +15,6 @@ import { useQuery } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
 import type { Page } from './standing.js';
 import { memberWords } from './words.js';
-import { session } from '../../kit/session.js';
 
 export const sheetWords = selectWords(consolePart, 'memberSheets');
 
@@ -115,16 +114,6 @@ export function SupplierSheet({ page, onClose }: SheetProps): JSX.Element {
   );
 }
 
-/** What only the chain knows, so that the register's obstacles cannot name it. */
-function listPrepaidWarnings({ entry }: Page): string[] {
-  if (session.value?.isSharing || entry?.points === undefined) return [];
-  const { hasBalance, hasMeter } = sheetWords();
-  return [
-    entry.points !== 0n && hasBalance({ amount: money(entry.points) }),
-    entry.meters.length > 0 && entry.state !== 'movedOut' && hasMeter,
-  ].filter((text) => text !== false);
-}
-
 export function EraseSheet({ page, onClose }: SheetProps): JSX.Element {
   const words = sheetWords();
   const query = useQuery('members_previewErasure', { id: page.id });
@@ -134,7 +123,6 @@ export function EraseSheet({ page, onClose }: SheetProps): JSX.Element {
     await call('members_erase', { id: page.id, force: force !== undefined, deletesSetAside });
     location.hash = hrefOf('members');
   };
-  const warnings = listPrepaidWarnings(page);
   const isPossible = data?.obstacles.every(({ canForce }) => canForce) === true;
   return (
     <FormSheet
@@ -164,12 +152,7 @@ export function EraseSheet({ page, onClose }: SheetProps): JSX.Element {
           <Explained text={reason} />
         </p>
       ))}
-      {warnings.map((text) => (
-        <p key={text} class="note alarm">
-          {text}
-        </p>
-      ))}
-      {isPossible && data.obstacles.length + warnings.length > 0 && (
+      {isPossible && data.obstacles.length > 0 && (
         <label class="switch field">
           <input type="checkbox" name="force" required />
           {words.force}
