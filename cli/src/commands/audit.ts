@@ -20,6 +20,7 @@ Examples:
 export function register(program: Command): void {
   withKey(withNode(program.command('audit')))
     .option('--sign', "sign the result on the chain, with --key or with the named node's key")
+    .option('--copy <dir>', "only write the auditor's copy of the register, without passwords")
     .option('--json', 'one JSON document on stdout')
     .addHelpText('after', HELP)
     .action(runAudit);

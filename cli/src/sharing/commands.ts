@@ -13,6 +13,7 @@ import { logCommand } from '../../../community/src/access/auditLog.js';
 import { backUpHeldRuns, describeClose } from '../../../community/src/billing/runs.js';
 import { sealDocuments } from '../../../community/src/billing/seals.js';
 import { writeRunFiles } from '../../../community/src/billing/write.js';
+import { copyForAudit } from '../../../community/src/recovery/auditCopy.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import { findCentreConfig } from '../../../community/src/office/open.js';
 import {
@@ -355,8 +356,13 @@ export async function runBills(options: BillsOptions): Promise<void> {
 }
 
 export async function runAudit(
-  options: SubmitOptions & { readonly sign?: boolean },
+  options: SubmitOptions & { readonly sign?: boolean; readonly copy?: string },
 ): Promise<void> {
+  const { copy: folder } = options;
+  if (folder !== undefined) {
+    await useOwnRegister(options, (register) => copyForAudit(register, folder));
+    return printResult({ folder }, options, () => printLine(`Give ${folder} to the auditor.`));
+  }
   loadNativeModule();
   const client = openClient(options);
   const auditor = options.sign === true ? await openActor(options, client) : undefined;

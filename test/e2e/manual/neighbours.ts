@@ -1,6 +1,6 @@
 // Neighbours join a centre, become validators, repair their own machines, and outlive the centre.
 import assert from 'node:assert/strict';
-import { cpSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadOptions } from '../../../node/src/config.js';
 import { until } from '../../support/until.js';
@@ -71,7 +71,9 @@ export async function addValidators(centre: Computer): Promise<Neighbours> {
 }
 
 export async function auditBooks(centre: Computer, auditor: Computer): Promise<void> {
-  cpSync(join(centre.dir, 'register'), join(auditor.home, 'copy', 'register'), { recursive: true });
+  await centre.type('audit: --copy', /Give/, {
+    fill: { 'for-auditor': join(auditor.home, 'copy') },
+  });
   await auditor.type('audit: --sign', /[Ss]igned/, { fill: { 'my-node': '~/busbar/community' } });
 }
 
