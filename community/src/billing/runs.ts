@@ -10,6 +10,7 @@ import { findPeriodEnd, hasEarlierDays, type PreviewWish } from '../invoices/spa
 import { chooseKind } from '../kinds/choose.js';
 import type { CloseResult, CloseWish, Reader } from '../kinds/kind.js';
 import { findLogo, findToday, readCommunity } from '../register/community.js';
+import { findPrepaidRunEnd } from '../register/memberFacts.js';
 import { readSetting } from '../register/settingTable.js';
 import type { Office } from '../register/office.js';
 import { type BillingPreview, presentRehearsal } from './preview.js';
@@ -41,10 +42,9 @@ export async function readBillingStatus(
   const { register } = office;
   const today = findToday(register);
   const describePeriod = (firstDay: number): BillingStatus['next'] => {
-    const [from, lastDay] = [
-      formatDay(firstDay),
-      findPeriodEnd(firstDay, readSetting(register, 'months')),
-    ];
+    const from = formatDay(firstDay);
+    const end = findPeriodEnd(firstDay, readSetting(register, 'months'));
+    const lastDay = kind.isSharing ? end : findPrepaidRunEnd(register, firstDay, end);
     return { month: from.slice(0, -3), from, to: formatDay(lastDay), isOver: lastDay < today };
   };
   const kind = await chooseKind(office);

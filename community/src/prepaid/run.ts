@@ -28,6 +28,7 @@ import { recordHomeDays } from '../fees/memberDays.js';
 import { readMeterBook } from '../members/meterBook.js';
 import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
+import { findPrepaidRunEnd } from '../register/memberFacts.js';
 import { addMember, listMembers } from '../register/members.js';
 import { type Books, collectBooks } from './collect.js';
 import { findUnconfirmed, type RunConfirmation } from './confirmation.js';
@@ -87,6 +88,12 @@ async function collectRun(
   const tipMs = BigInt((await client.call('node_status', {})).time ?? 0);
   const tipDay = findLocalDay(zone, Number(tipMs + BigInt(community.aheadMs)));
   const lastDay = Math.max(firstDay, Math.min(askedDay, tipDay));
+  const endDay = findPrepaidRunEnd(register, firstDay, lastDay);
+  if (endDay < lastDay)
+    throw new ExplainedError(
+      'USAGE',
+      explain('errors.prepaid.vatChanges', { day: formatDay(endDay) }),
+    );
   const span = { from: formatDay(firstDay), to: formatDay(lastDay), zone };
   const books = await collectBooks(client, {
     parameters,

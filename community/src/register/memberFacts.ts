@@ -100,6 +100,16 @@ export function listLateFacts(register: Register, closedDay: number): Map<number
   return new Map(rows.map(({ member, day }) => [member, day]));
 }
 
+/** `lastDay`, or the day before a home's VAT status or rate changes: the chain settles one sum. */
+export function findPrepaidRunEnd(register: Register, firstDay: number, lastDay: number): number {
+  const sql = `SELECT min(fromDay) - 1 AS day FROM (
+      SELECT fromDay, value != lag(value) OVER (PARTITION BY member, name ORDER BY fromDay) AS isNew
+      FROM member_facts WHERE name != 'group'
+        AND member IN (SELECT id FROM members WHERE account != '')
+    ) WHERE isNew AND fromDay > ? AND fromDay <= ?`;
+  return register.get<{ day?: number }>(sql, firstDay, lastDay)?.day ?? lastDay;
+}
+
 /** Undefined before the first run. */
 export function findLastClosedDay(register: Register): number | undefined {
   const sql = `SELECT max(lastDay) AS day
