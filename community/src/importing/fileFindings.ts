@@ -14,6 +14,7 @@ import { findFutureValues, listValuesFrom } from './futureValues.js';
 import type { DayDelivery, Selecting } from './importPlan.js';
 import type { Finding, ImportAnswers } from './importQuestions.js';
 import { listSavedProfiles } from './savedProfiles.js';
+import { normalisePoint } from '../register/points.js';
 import { readSettings } from '../register/settings.js';
 import { findSource, parseReading, type Source } from '../register/sources.js';
 import { listDeliveries, readQuality, readSlotNumber, SLOT_BYTES } from '../register/values.js';
@@ -80,6 +81,23 @@ export function listOverlaps(
       const why = explain('errors.meterImport.overlap', { other, point: delivery.id });
       return [{ kind: 'point', why, options: ['--point NUMBER'] }];
     }
+  return [];
+}
+
+/** A member's new point that repeats another of theirs is probably one meter under two numbers. */
+export function listTwins(register: Register, deliveries: readonly DayDelivery[]): Finding[] {
+  const sql = `SELECT other.id FROM points AS own JOIN points AS other USING (member, direction)
+      JOIN deliveries AS old ON old.point = other.point AND old.direction = own.direction
+    WHERE own.point = ?1 AND own.direction = ?2 AND day = ?3 AND data = ?4
+      AND day <= coalesce(other.lastDay, day)
+      AND NOT EXISTS (SELECT 1 FROM deliveries WHERE point = ?1 AND direction = ?2)`;
+  for (const { id: point, direction, day, data } of deliveries) {
+    const twin = register.get<{ id: string }>(sql, normalisePoint(point), direction, day, data);
+    if (twin === undefined || data.every((byte, at) => byte === 0 || at % SLOT_BYTES === 0))
+      continue;
+    const why = explain('errors.meterImport.twin', { point, other: twin.id });
+    return [{ kind: 'pointNumber', why, options: ['--yes'] }];
+  }
   return [];
 }
 

@@ -18,6 +18,7 @@ import {
   listOverlaps,
   listPointFindings,
   listProfileFindings,
+  listTwins,
 } from './fileFindings.js';
 import {
   compareDeliveries,
@@ -294,6 +295,7 @@ function listFindings(
   return [
     ...findings,
     ...listProfileFindings(register, file, { known, ...options }),
+    ...listTwins(register, changed),
     ...(sharesPoint === true ? listOverlaps(register, changed, known) : []),
     ...plan.findings,
   ];

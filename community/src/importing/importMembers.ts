@@ -1,12 +1,14 @@
 // Merges a list of members into the register. An empty cell changes nothing, and nobody is removed
 // for being absent from the list.
+import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { groupBy } from '../register/byMember.js';
-import type { Register } from '../register/database.js';
+import { defineMeta, locateRegister, type Register } from '../register/database.js';
 import { listEditedHolds, planHoldEdit } from '../register/editHolds.js';
+import { findErasures } from '../register/erasureList.js';
 import { MAX_NAMESAKES } from '../register/limits.js';
 import { explainField, HOLDER_PARTS } from '../register/memberFields.js';
 import type { Findings, ListEntry, ListedHolder, ListedPoint, MemberList } from './memberList.js';
@@ -263,6 +265,18 @@ function askVatStatus({ line, details }: Person, old: Member | undefined): Expla
   ];
 }
 
+const ERASURES_META = defineMeta('erasuresBeforeList', z.number());
+
+/** Only invoices keep an erased member's name, so the next list doubts every new one. */
+function openErasedTest(register: Register): (name: string) => boolean {
+  const { length } = findErasures(locateRegister(register.dir).erasures);
+  const isNextList = length > (register.readMeta(ERASURES_META) ?? 0);
+  register.writeMeta(ERASURES_META, length);
+  const rows = register.all<{ name: string }>(`SELECT DISTINCT data ->> '$.member.name' AS name
+    FROM documents WHERE member NOT IN (SELECT id FROM members)`);
+  return (name) => isNextList || rows.some((row) => normaliseName(row.name) === name);
+}
+
 /** The register's part of `applyList`. */
 export function mergeMembers(
   register: Register,
@@ -280,6 +294,7 @@ export function mergeMembers(
   const plans: PointPlan[] = [];
   const questions: Explanation[] = [];
   const notes = [...list.notes];
+  const mayBeErased = openErasedTest(register);
   const merge = (person: Person): MemberChange => {
     const { line, details } = person;
     const key = normaliseName(details.name);
@@ -291,6 +306,8 @@ export function mergeMembers(
       warnings.push(
         explainInLine(line, explain('errors.members.namesake', { number: others[0].number })),
       );
+    if (old === undefined && mayBeErased(key))
+      warnings.push(explainInLine(line, explain('errors.members.mayBeErased')));
     if (old !== undefined && normaliseName(old.name) !== key)
       warnings.push(
         explainInLine(
