@@ -298,12 +298,12 @@ function refuseRetention(register: Register, retention: Retention): never {
     const { length } = register.all(`SELECT ${rows} WHERE day < ?`, day);
     return `before ${formatDay(day)} (${formatCount(length, unit)})`;
   };
+  const values = describe('DISTINCT day FROM deliveries', expiryDay, 'day');
+  const books = describe('id FROM documents', invoicesBeforeDay, 'document');
   throw new ReportedFailure(
     'CHECK_FAILED',
-    'nothing was changed: these periods delete for good the values ' +
-      `${describe('DISTINCT day FROM deliveries', expiryDay, 'day')}, with their files and former ` +
-      `members, and the books ${describe('id FROM documents', invoicesBeforeDay, 'document')}. ` +
-      'Unbilled days and unpaid invoices stay. Add --yes to agree',
+    `nothing was changed: this deletes for good the values ${values}, with their files and ` +
+      `former members, and the books ${books}, unless unbilled or unpaid. Add --yes to agree`,
   );
 }
 

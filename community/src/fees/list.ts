@@ -85,7 +85,7 @@ export interface FeeChange {
   readonly changeDay?: number | undefined;
 }
 
-/** Undefined where the change only renames the fee or moves its days, or nothing of it is billed. */
+/** Undefined if the change only renames the fee or moves its days, or nothing of it is billed. */
 function findChangeDay(register: Register, old: Fee, given: DatedFee): number | undefined {
   const describe = (fee: ListedFee): string =>
     [fee.cents, fee.vatPpm, describeScope({ ...fee, name: '' })].join();

@@ -84,15 +84,26 @@ export function listOverlaps(
   return [];
 }
 
-/** A member's new point that repeats another of theirs is probably one meter under two numbers. */
-export function listTwins(register: Register, deliveries: readonly DayDelivery[]): Finding[] {
+/** A new point that repeats another file's values of its member may be that meter, renumbered. */
+export function listTwins(
+  register: Register,
+  deliveries: readonly DayDelivery[],
+  source = 0,
+): Finding[] {
   const sql = `SELECT other.id FROM points AS own JOIN points AS other USING (member, direction)
       JOIN deliveries AS old ON old.point = other.point AND old.direction = own.direction
-    WHERE own.point = ?1 AND own.direction = ?2 AND day = ?3 AND data = ?4
+    WHERE own.point = ?1 AND own.direction = ?2 AND day = ?3 AND data = ?4 AND source != ?5
       AND day <= coalesce(other.lastDay, day)
       AND NOT EXISTS (SELECT 1 FROM deliveries WHERE point = ?1 AND direction = ?2)`;
   for (const { id: point, direction, day, data } of deliveries) {
-    const twin = register.get<{ id: string }>(sql, normalisePoint(point), direction, day, data);
+    const twin = register.get<{ id: string }>(
+      sql,
+      normalisePoint(point),
+      direction,
+      day,
+      data,
+      source,
+    );
     if (twin === undefined || data.every((byte, at) => byte === 0 || at % SLOT_BYTES === 0))
       continue;
     const why = explain('errors.meterImport.twin', { point, other: twin.id });

@@ -295,7 +295,7 @@ function listFindings(
   return [
     ...findings,
     ...listProfileFindings(register, file, { known, ...options }),
-    ...listTwins(register, changed),
+    ...listTwins(register, changed, known?.id),
     ...(sharesPoint === true ? listOverlaps(register, changed, known) : []),
     ...plan.findings,
   ];
