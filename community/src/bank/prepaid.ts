@@ -14,7 +14,7 @@ import { listMembers } from '../register/members.js';
 import { type Actor, bytesOf } from '../../../operator/src/signing/submit.js';
 import { findEarlierIssue } from './earlierIssues.js';
 import { type Entry, listEntries, type Outcome, saveOutcome, updateEntry } from './entries.js';
-import { identifyPayments, listBankIssues } from './identity.js';
+import { type HomePayment, identifyPayments, isIssuedByHand, listBankIssues } from './identity.js';
 import { hasWithdrawnPayment } from './imports.js';
 import type { ImportOptions } from './importStatement.js';
 import { formatPayoutReference } from '../../../formats/src/bank/payoutReference.js';
@@ -74,7 +74,8 @@ interface TopupFacts extends Awaited<ReturnType<typeof readTopupFacts>> {
 type Doubt = Required<Pick<Outcome, 'reason'>> & Pick<Entry, 'twin'>;
 
 /** Why a top-up that the chain lacks under its own reference may have become points even so. */
-function findDoubt(register: Register, entry: Entry, facts: TopupFacts): Doubt | undefined {
+function findDoubt(register: Register, payment: HomePayment & { readonly entry: Entry }, facts: TopupFacts): Doubt | undefined {
+  const { entry } = payment;
   const { reason, day, member } = entry;
   if (reason === 'unissued') return undefined;
   if (day - MAX_SHIFT_DAYS < facts.keptDay) return { reason: 'expired' };
@@ -85,7 +86,8 @@ function findDoubt(register: Register, entry: Entry, facts: TopupFacts): Doubt |
   const isUnpaid =
     hasWithdrawnPayment(register, member) &&
     listPointsDue(register).some((one) => one.member === (member ?? 0) && one.cents > 0n);
-  return earlier !== undefined || isUnpaid ? { reason: 'issued' } : undefined;
+  const isIssued = earlier !== undefined || isUnpaid || isIssuedByHand(payment, facts.audit);
+  return isIssued ? { reason: 'issued' } : undefined;
 }
 
 /**
@@ -103,9 +105,10 @@ export function planTopups(register: Register, entries: readonly Entry[], facts:
     dateCell: facts.dateCells?.get(entry.id) ?? '',
   }));
   const found = identifyPayments(payments, facts.audit).filter(
-    ({ payment: { entry }, issuedAs }) => {
+    ({ payment, issuedAs }) => {
+      const { entry } = payment;
       if (issuedAs !== undefined) markIssued(register, entry);
-      const doubt = issuedAs === undefined ? findDoubt(register, entry, facts) : undefined;
+      const doubt = issuedAs === undefined ? findDoubt(register, payment, facts) : undefined;
       if (doubt === undefined) return true;
       const { reason, twin } = doubt;
       reverseAssignment(register, entry.id);

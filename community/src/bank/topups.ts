@@ -35,7 +35,7 @@ export async function readIssueHistory(
 }
 
 export interface TopupPlan<P> {
-  readonly audit: Audit;
+  readonly audit: IssueHistory & Audit;
   /** In the order of the payments. */
   readonly found: readonly IdentifiedPayment<P>[];
 }
