@@ -36,6 +36,7 @@ async function start(t: TestContext, params: object, format: number = NEWEST_VER
   const createLine = (settings: readonly string[]): string[] => [
     ...['market', 'propose', 'spot', '--key', node.file('v1.json')],
     ...settings.flatMap((one) => (one.startsWith('--') ? [one] : ['--param', one])),
+    ...(settings.some((one) => one.startsWith('tariffs=')) ? ['--zone', 'UTC'] : []),
   ];
   return {
     node,

@@ -77,7 +77,14 @@ const SOUND: Readonly<Record<string, string>> = {
   ...{ market: 'spot', period: '1', side: 'sell', with: node.idOf('bob'), energy: '1' },
   ...{ price: '0.1', out: node.file('deal.json'), reason: 'why', end: '3600000', import: '1' },
   ...{ export: '1', line: 'L1', net: '1', first: '9', name: 'n', organisation: 'o', centre: KEY },
-  ...{ grid: KEY, 'feed-in': '0.08', retail: '0.3', 'public-key': KEY, 'max-import': '1' },
+  ...{
+    grid: KEY,
+    currency: 'EUR',
+    'feed-in': '0.08',
+    retail: '0.3',
+    'public-key': KEY,
+    'max-import': '1',
+  },
   ...{ from: 'grid', to: 'east', capacity: '100', address: '/dns4/n.example/tcp/9000' },
   ...{
     path: join('examples', 'data', 'lindenhof.csv'),

@@ -1,7 +1,7 @@
 // `busbar genesis` makes each kind of network without an editor: its worked example as it stands in
 // the help, every parameter by its name, and what is refused before anything is written.
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -29,7 +29,7 @@ test.after(() => rmSync(dir, { recursive: true, force: true }));
 const run = (...args: readonly string[]) => runCommand([genesis], ['genesis', ...args]);
 const key = (name: string): string => toHex(person(name).key);
 const read = (file: string) => readGenesis(JSON.parse(readFileSync(file, 'utf8')));
-const base = ['--name', 'x', '--centre', key('c'), '--grid', key('g')];
+const base = ['--name', 'x', '--currency', 'EUR', '--centre', key('c'), '--grid', key('g')];
 const prices = ['--feed-in', '0.08', '--retail', '0.30'];
 
 function helpText(): string {
@@ -113,8 +113,9 @@ test('letters of names are written composed, whatever a keyboard sends', async (
 test('every parameter, module and offset of every mechanism can be given', async () => {
   for (const mechanism of TRADING_MECHANISMS) {
     const file = join(dir, `${mechanism}.json`);
-    const beside = ['--mechanism', 'uniform', '--market', 'other'];
+    const beside = ['--mechanism', 'uniform', '--market', 'other', '--price-decimals', '3'];
     assert.equal((await run('new', file, ...base, ...prices, ...beside)).code, undefined);
+    await run('add-line', file, '--id', 'l', '--from', 'a', '--to', 'b', '--capacity', '9');
     const given = ['--id', 'm', '--mechanism', mechanism, ...settingsOf(mechanism)];
     const ran = await run('add-market', file, ...prices, ...given);
     assert.equal(ran.code, undefined, `${mechanism}: ${ran.message}`);
@@ -163,30 +164,29 @@ test('what is wrong is refused by its option, and nothing is written', async () 
   await refuses('--standby', '--standby-address', '/dns4/a.example/tcp/9000');
 });
 
-test('--rules makes a file of an older version, to which validators can be added', async () => {
+test('a file of an older version takes validators, and a market of that version', async () => {
   const keyFile = join(dir, 'old-validator.json');
   const { seed: secret, key: publicKey } = person('old validator');
   writeKeyFile(keyFile, { kind: 'ed25519', secret, publicKey }, 'plain');
-  for (const version of VERSIONS) {
-    const file = join(dir, `rules-${version}.json`);
-    const mechanism = version < 3 ? 'call' : 'metered';
-    await run('new', file, ...base, ...prices, '--mechanism', mechanism, '--rules', `${version}`);
+  for (const format of VERSIONS) {
+    const file = join(dir, `rules-${format}.json`);
+    const people = { centres: [{ publicKey: key('c') }], grid: { publicKey: key('g') } };
+    writeFileSync(file, JSON.stringify({ format, name: 'x', time: 0, ...people }));
+    assert.equal((await run('add-market', file, '--id', 'spot', ...prices)).message, '');
     const names = ['--name', 'v1', '--organisation', 'o1'];
     const added = await run('add-validator', file, ...names, '--public-key', keyFile);
     assert.equal(added.code, undefined, added.message);
-    assert.equal(read(file).format, version);
+    const made = read(file);
+    assert.deepEqual([made.format, made.markets[0]?.params.anonymous], [format, format >= 6]);
   }
-  const refused = await run('new', join(dir, 'rules-0.json'), ...base, ...prices, '--rules', '0');
-  assert.equal(refused.code, 'USAGE');
 });
 
-test('--layout sheets stays in the file as parts are added, and needs version 6', async () => {
-  const [file, old] = [join(dir, 'sheets.json'), join(dir, 'old-sheets.json')];
-  await run('new', file, ...base, ...prices, '--layout', 'sheets');
+test('no option chooses older rules or the layout tree', async () => {
+  const file = join(dir, 'sheets.json');
+  for (const option of ['--rules=9', '--layout=tree'])
+    assert.match((await run('new', file, ...base, ...prices, option)).message, /unknown option/);
+  await run('new', file, ...base, ...prices);
   const validator = ['--name', 'v1', '--organisation', 'o1', '--public-key'];
   await run('add-validator', file, ...validator, toHex(person('v1').key));
-  assert.equal(read(file).layout, 'sheets');
   assert.match((await run('check', file)).out, /^layout +sheets$/m);
-  const refused = await run('new', old, ...base, ...prices, '--layout', 'sheets', '--rules', '5');
-  assert.match(refused.message ?? '', /layout.*requires format 6/);
 });

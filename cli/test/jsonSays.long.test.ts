@@ -110,7 +110,7 @@ const REFUSED: ReadonlySet<string> = new Set([
     (name) => `sharing ${name}`,
   ),
   ...['sharing adopt', 'sharing abandon', 'books reissue'],
-  ...['meter gateway', 'meter simulate', 'meter try', 'grid feeder'],
+  ...['meter gateway', 'meter simulate', 'meter try'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
   'sim opendss install',
   'tx',

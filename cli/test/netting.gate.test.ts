@@ -112,7 +112,7 @@ test('genesis new and add-market write netting as off', async (t) => {
   const file = node.file('new.json');
   const keys = ['centre', 'grid'].flatMap((name) => [`--${name}`, toHex(person(name).key)]);
   for (const line of [
-    ['new', file, '--name', 'street', ...keys],
+    ['new', file, '--name', 'street', '--currency', 'EUR', ...keys],
     ['add-market', file, '--id', 'second'],
   ]) {
     const { code, message } = await node.run(['genesis', ...line, ...METERED]);

@@ -56,11 +56,11 @@ test('the genesis of a local network is accepted and has what is promised', asyn
   assert.deepEqual(market?.offsets, [300_000n, 600_000n, 780_000n]);
   assert.equal(market?.params.minOrderWh, 10n);
   assert.equal(genesis.time, genesis.chainStartMs);
-  assert.equal(genesis.poolReward, 100_000_000n);
+  assert.equal(genesis.poolReward, 0n);
   assert.equal(genesis.centres.length, 2);
   assert.equal(genesis.validators.length, 4);
   for (const account of genesis.accounts) {
-    assert.equal(account.balance, 100_000_000n);
+    assert.equal(account.balance, 1_000_000_000n);
     assert.deepEqual([account.pMaxImportW, account.pMaxExportW], [17_000n, 17_000n]);
     assert.deepEqual([account.meter?.importWh, account.meter?.exportWh], [0n, 0n]);
   }

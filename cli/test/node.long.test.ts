@@ -270,7 +270,8 @@ test('genesis: new, add, check, hash', async () => {
   const prices = ['--feed-in', '0.08', '--retail', '0.30'];
   const people = ['--centre', hexOf('c'), '--grid', hexOf('g')];
   assert.equal(
-    (await run(['genesis', 'new', g, '--name', 'x', ...people, ...prices])).code,
+    (await run(['genesis', 'new', g, '--name', 'x', '--currency', 'EUR', ...people, ...prices]))
+      .code,
     undefined,
   );
   assert.equal((await run(['genesis', 'check', g])).code, 'GENESIS');

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import type { Money } from '../../core/src/amount.js';
@@ -49,7 +49,16 @@ const throughProxy = () => ({
 
 before(async () => {
   const place = ['--name', 'Test', '--country', 'AT', '--port', '0', '--host', '127.0.0.1'];
-  const market = ['--market', 'reputation', '--feed-in', '0.08', '--retail', '0.30'];
+  const market = [
+    '--market',
+    'reputation',
+    '--feed-in',
+    '0.08',
+    '--retail',
+    '0.30',
+    '--feeder',
+    resolve('examples/feeder/hill.json'),
+  ];
   node = await startSetUp([...place, ...market, '--backups', join(home, 'backups')], home);
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
 });

@@ -99,8 +99,10 @@ function checkOffsets(market: MarketConfig): void {
     outside('offsets', 'expected one offset for each phase');
   if (offsets.length === 0) return;
   if (hasTrait(mechanism, 'hasBiddingRounds')) return checkBiddingRounds(market);
-  const rising = offsets.every((at, i) => i === 0 || at > (offsets[i - 1] as bigint));
-  if (!rising) outside('offsets', 'must be in increasing order');
+  const names = OFFSETS[mechanism].map(({ name }) => name);
+  for (const [i, at] of offsets.entries())
+    if (i > 0 && at <= (offsets[i - 1] as bigint))
+      outside(`offsets.${names[i]}`, `must be later than ${names[i - 1]} (${offsets[i - 1]} ms)`);
   const [first, last] = [offsets[0] as bigint, offsets.at(-1) as bigint];
   if (hasTrait(mechanism, 'negotiatesContracts')) {
     if (first < 1n || first > 96n)
@@ -111,14 +113,19 @@ function checkOffsets(market: MarketConfig): void {
   }
   if (hasTrait(mechanism, 'tradesAtOnce')) {
     if (first < -30n * CHAIN_DAY_MS || last > 0n)
-      outside('offsets', 'must be before the start of delivery, by at most 30 days');
+      outside(
+        `offsets.${last > 0n ? names.at(-1) : names[0]}`,
+        'must be before the start of delivery, by at most 30 days',
+      );
     return;
   }
-  if (first <= 0n || last >= periodMs) outside('offsets', 'must lie inside the period');
+  const stray = offsets.findIndex((at) => at <= 0n || at >= periodMs);
+  if (stray >= 0)
+    outside(`offsets.${names[stray]}`, `must lie inside the period of ${periodMs} ms`);
   const [close, clear] = offsets;
   const hasReveal = hasTrait(mechanism, 'sealsBids');
   if (hasReveal && (clear as bigint) - (close as bigint) < 4n)
-    outside('offsets', 'must leave at least 4 ms between close and clear to reveal bids');
+    outside('offsets.clear', `must leave at least 4 ms after ${names[0]} to reveal bids`);
 }
 
 /** Phases of one bidding round in order, and all bidding rounds inside the period. */
@@ -130,12 +137,17 @@ function checkBiddingRounds({ offsets, params, periodMs }: MarketConfig): void {
     bigint,
     bigint,
   ];
-  const isRising = 0n <= commit && 0n < reveal && choose < match;
   // A quarter of the reveal and of the signing tells an outage (consensus 5a.6).
-  if (!isRising || choose - reveal < 4n || every - match < 4n)
-    outside('offsets', 'must be in increasing order and leave time to reveal and to sign');
+  for (const [name, at, least] of [
+    ['commit', commit, 0n],
+    ['reveal', reveal, 1n],
+    ['choose', choose, reveal + 4n],
+    ['match', match, choose + 1n],
+    ['every', every, match + 4n],
+  ] as const)
+    if (at < least) outside(`offsets.${name}`, `must be at least ${least} ms`);
   if (commit + BigInt(params.biddingRounds) * every >= periodMs)
-    outside('offsets', 'all bidding rounds must fit into the period');
+    outside('offsets.every', `all bidding rounds must fit into the period of ${periodMs} ms`);
   const [num = '', den = ''] = params.cepBeta.split('/');
   const isCount = (text: string): boolean => /^[1-9][0-9]{0,3}$/.test(text);
   if (!isCount(num) || !isCount(den))

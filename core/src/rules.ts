@@ -183,7 +183,12 @@ const FEATURES = {
       'movesCreditWithBill',
     ],
   },
-  10: { rules: [] },
+  10: {
+    rules: [
+      // A market without a feeder or trading graph can get a first one (consensus 8.5s).
+      'addsFirstFeeder',
+    ],
+  },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {

@@ -70,7 +70,7 @@ function changeOf(year: number, month: number): number {
   return last - new Date(last).getUTCDay() * DAY_MS + HOUR_MS;
 }
 
-function isEuSummer(ms: number): boolean {
+export function isEuSummer(ms: number): boolean {
   const year = new Date(ms).getUTCFullYear();
   return ms >= changeOf(year, MARCH) && ms < changeOf(year, OCTOBER);
 }

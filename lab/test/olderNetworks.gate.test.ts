@@ -1,55 +1,32 @@
-// `busbar dev --rules` makes a valid genesis file for each market that an older version has.
+// `busbar dev` goes on with a folder that has an older rules version and the layout `tree`.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { CHAIN_MECHANISMS } from '../../core/src/markets.js';
-import { NEWEST_VERSION, supports, VERSIONS } from '../../core/src/rules.js';
-import { findNetwork, type LocalOptions, makeNetwork } from '../src/network/local.js';
+import { supports, VERSIONS } from '../../core/src/rules.js';
+import { foundOlderDev } from '../../test/support/olderDev.js';
+import { createTempFolder } from '../../test/support/tempFolder.js';
+import { openDevNetwork } from '../src/demo/devNetwork.js';
 
-const parent = mkdtempSync(join(tmpdir(), 'busbar-older-'));
-after(() => rmSync(parent, { recursive: true, force: true }));
-
-const FRESH = {
-  names: ['home-1', 'home-2'],
-  green: () => true,
-  retail: '0.30',
-  feedIn: '0.08',
-  currency: 'EUR',
-  rate: 1,
-  wallStartMs: 0,
-  chainStartMs: 0,
-};
-
-for (const rules of VERSIONS.slice(0, -1))
-  test(`a local network can begin under version ${rules}`, async () => {
-    for (const market of CHAIN_MECHANISMS) {
-      const dir = join(parent, `${market}-${rules}`);
-      const wanted: LocalOptions = { kind: 'dev', market, rules, rate: 1, validators: 1, homes: 2 };
-      if (!supports(rules, market)) {
-        await assert.rejects(makeNetwork(dir, wanted, FRESH), /requires format/);
-        continue;
-      }
-      assert.equal((await makeNetwork(dir, wanted, FRESH)).genesis.format, rules);
-      assert.throws(() => findNetwork(dir, { ...wanted, rules: NEWEST_VERSION }), {
-        code: 'CONFIG',
-      });
+for (const version of VERSIONS.slice(0, -1))
+  test(`a local network of version ${version} keeps its rules and its layout`, async () => {
+    for (const market of CHAIN_MECHANISMS.filter((one) => supports(version, one))) {
+      const dir = createTempFolder('older');
+      await foundOlderDev(dir, { market, validators: 1, homes: 2 }, version);
+      const { format, layout } = (await openDevNetwork(dir, {})).genesis;
+      assert.deepEqual([format, layout], [version, undefined]);
     }
   });
 
-test('a demo has the layout sheets, a dev network on request, and neither changes it', async () => {
-  const usual = { market: 'call', rate: 1, validators: 1, homes: 2 };
-  for (const [kind, stateLayout, expected] of [
-    ['demo', undefined, 'sheets'],
-    ['dev', undefined, undefined],
-    ['dev', 'sheets', 'sheets'],
-  ] as const) {
-    const dir = join(parent, `${kind}-${stateLayout}`);
-    const { genesis } = await makeNetwork(dir, { ...usual, kind, stateLayout }, FRESH);
-    assert.equal(genesis.layout, expected);
-    assert.ok(findNetwork(dir, { ...usual, kind }));
-    const other = { ...usual, kind, stateLayout: expected ? 'tree' : 'sheets' } as const;
-    assert.throws(() => findNetwork(dir, other), /created with layout/);
-  }
+test('a local network has the bare rules of a paper only if it was made with them', async () => {
+  const [bare, usual] = [createTempFolder('paper'), createTempFolder('usual')];
+  const size = { validators: 1, homes: 2 };
+  const [market] = (await openDevNetwork(bare, { ...size, paper: '1' })).genesis.markets;
+  const { anonymous, residualSharing, penalty } = market?.params ?? {};
+  assert.deepEqual(
+    [market?.mechanism, anonymous, residualSharing, penalty],
+    ['two-round', false, false, false],
+  );
+  await openDevNetwork(bare, { paper: '001' });
+  await openDevNetwork(usual, { ...size, market: 'two-round' });
+  await assert.rejects(openDevNetwork(usual, { paper: '001' }), /created with paper none/);
 });

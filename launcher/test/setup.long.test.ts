@@ -62,7 +62,8 @@ test('an unsound answer is refused by its flag, and nothing is written', async (
 test('a market with orders is anonymous', async () => {
   for (const market of ['uniform', 'reputation', 'metered']) {
     const dir = join(root, `anonymous-${market}`);
-    await createCommunity({ ...SOUND, ...PREPAID, price: undefined, market, dir });
+    const feeder = market === 'reputation' ? 'examples/feeder/hill.json' : undefined;
+    await createCommunity({ ...SOUND, ...PREPAID, price: undefined, market, dir, feeder });
     const isOn = /"anonymous": true/.test(readFileSync(join(dir, 'genesis.json'), 'utf8'));
     assert.equal(isOn, market !== 'metered', market);
   }

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { usesFeeder } from '../../operator/src/genesis/newMarket.js';
 import { listFoundingDefaults } from '../src/firstStart/found.js';
 import type { StepContext } from '../src/server/steps.js';
 import { MARKETS } from '../src/setup/answers.js';
@@ -16,7 +17,8 @@ for (const market of MARKETS)
     t.after(() => rmSync(dir, { recursive: true, force: true }));
     const place = { name: 'Test', country: 'AU', zone: 'Australia/Sydney', ports: USUAL_PORTS };
     const prices = market === 'sharing' ? { price: '0.10' } : { feedIn: '0.08', retail: '0.30' };
-    await createCommunity({ dir, market, intervalMinutes: 5, ...place, ...prices });
+    const feeder = usesFeeder(market) ? 'examples/feeder/hill.json' : undefined;
+    await createCommunity({ dir, market, feeder, intervalMinutes: 5, ...place, ...prices });
     const { markets } = JSON.parse(readFileSync(join(dir, 'genesis.json'), 'utf8'));
     assert.equal(Number(markets[0].periodMs), 300_000);
   });

@@ -55,6 +55,8 @@ export interface Chain {
   readonly regulator: AccountId;
   /** The feeder by market, with capacities per period; none where the chain has no feeder. */
   readonly grids: ReadonlyMap<string, Grid>;
+  /** Earlier delivery periods have no feeder (consensus 8.5s); absent: all have it. */
+  readonly feederFromMs?: bigint;
   /** Items in one batch of a divided step (consensus 5a.7). */
   readonly batchSize: number;
 }

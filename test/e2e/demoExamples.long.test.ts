@@ -135,10 +135,10 @@ const EXAMPLES: Record<string, Example> = {
 };
 
 const RUN_ELSEWHERE: readonly (readonly [options: RegExp, file: string])[] = [
-  [/^--paper 00[0-4]$/, 'paperDemos'],
-  [/^--market sharing( --dir month)?$/, 'sharingDemo'],
-  [/^--regions 2( --from 21 --periods 8)?$/, 'regionsDemo'],
-  [/^--dir my-net --rate 360$/, 'pages'],
+  [/^--paper 00[0-4]$/, 'paperDemos.gate'],
+  [/^--market sharing( --dir month)?$/, 'sharingDemo.long'],
+  [/^--regions 2( --from 21 --periods 8)?$/, 'regionsDemo.long'],
+  [/^--dir my-net --rate 360$/, 'pages.long'],
 ];
 /** A command with a placeholder, or with a single word, explains an option and is no example. */
 const PLACEHOLDER = /\b[A-Z]{3,}\b|^\S+$/;

@@ -7,12 +7,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
 import { ProtocolError } from '../../core/src/errors.js';
+import type { Layout } from '../../core/src/sheets.js';
 import { clientOf, type RpcClient } from '../../lab/src/network/client.js';
 import { type EndpointFile, nodePaths } from '../../lab/src/network/files.js';
 import { type HomeKeys, loadHomes } from '../../lab/src/network/keys.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { networkPaths, readJson } from '../../operator/src/connection/networkPaths.js';
+import { foundOlderDev } from '../support/olderDev.js';
 import { GENEROUS_MS, ignoreUnreachable, until } from '../support/until.js';
 
 export interface DevOptions {
@@ -21,7 +24,9 @@ export interface DevOptions {
   readonly homes: number;
   /** Another `busbar` than that of this build. */
   readonly program?: string;
-  /** Further words of the command. The layout is `sheets` unless they name another. */
+  /** No command founds a chain with `tree`; of `more`, it knows the market and the validators. */
+  readonly layout?: Layout;
+  /** Further words of the command. */
   readonly more?: readonly string[];
   /** Further variables of its environment. */
   readonly env?: Readonly<Record<string, string>>;
@@ -84,8 +89,9 @@ export class DevNetwork implements Watched {
   async up(): Promise<void> {
     const { rate, homes, program = PROGRAM, more = [] } = this.#options;
     const size = [...(rate === 'step' ? ['--step'] : ['--rate', `${rate}`]), '--homes', `${homes}`];
-    const layout = more.includes('--layout') ? [] : ['--layout', 'sheets'];
-    const args = [program, 'dev', '--dir', this.dir, ...layout, ...size, ...more];
+    if (this.#options.layout === 'tree' && !existsSync(networkPaths(this.dir).plan))
+      await this.#foundOnTree();
+    const args = [program, 'dev', '--dir', this.dir, ...size, ...more];
     const log = openSync(this.logFile, 'a');
     const child = spawn(process.execPath, args, {
       stdio: ['ignore', log, log],
@@ -100,6 +106,17 @@ export class DevNetwork implements Watched {
       const isServing = rate !== 'step' || existsSync(networkPaths(this.dir).control);
       return isServing && this.nodes().length > 0 ? true : undefined;
     });
+  }
+
+  async #foundOnTree(): Promise<void> {
+    const { rate, homes, more = [] } = this.#options;
+    const { values } = parseArgs({
+      args: [...more],
+      options: { market: { type: 'string' }, 'centres-validate': { type: 'boolean' } },
+    });
+    const clock = rate === 'step' ? { step: true } : { rate };
+    const { market, 'centres-validate': centresValidate } = values;
+    await foundOlderDev(this.dir, { ...clock, homes, market, centresValidate });
   }
 
   /** Calls a method of the stepped clock. */

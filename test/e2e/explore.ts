@@ -16,6 +16,7 @@ export async function findFirstTrade(client: RpcClient) {
   const formatTerms = ({ energyWh, price }: Readonly<Record<string, unknown>>) => ({
     kWh: `${format(energyWh, 3, 3)} kWh`,
     price: `€${format(price, Number(money.priceDecimals), 3)}`,
+    exactPrice: Number(price) / 10 ** Number(money.priceDecimals),
   });
   const nameHome = async (account: unknown): Promise<string> =>
     (await client.call('account_get', { account: String(account) })).nickname;
@@ -79,9 +80,9 @@ export async function followTrade(page: Page, found: Trade): Promise<void> {
 export async function checkBlockCommand(dir: string, found: Trade): Promise<void> {
   const { height, buyer, seller, trade, bid, signers } = found;
   const { out } = await run(dir, 'block', height, '--dir', dir);
-  const formatCells = ({ kWh, price }: typeof trade): string =>
-    `${Number.parseFloat(kWh)} +${Number(price.slice(1))}`;
+  const formatCells = ({ kWh, exactPrice }: typeof trade): string =>
+    `${Number.parseFloat(kWh)} +${exactPrice}`;
   assert.equal(out.match(/ % +(yes|no) +yes$/gm)?.length, signers, out);
-  assert.match(out, new RegExp(`^ +buy +[\\d.]+ +${Number(bid.price.slice(1))}$`, 'm'));
+  assert.match(out, new RegExp(`^ +buy +[\\d.]+ +${bid.exactPrice}$`, 'm'));
   assert.match(out, new RegExp(`^ +${seller} +${buyer} +${formatCells(trade)} `, 'm'));
 }

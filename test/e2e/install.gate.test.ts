@@ -33,7 +33,7 @@ const net = new DevNetwork({
   rate: 1,
   homes: 2,
   program: installed.program,
-  more: ['--layout', 'tree'],
+  layout: 'tree',
 });
 const checked = reporting(net);
 const member = new BotMember(installed);

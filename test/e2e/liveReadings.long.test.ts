@@ -65,7 +65,7 @@ before(async () => {
   const wanted = { kind: 'dev', market: 'sharing', rate: 900, homes: 2 } as const;
   const { plan } = await makeNetwork(
     dir,
-    { ...wanted, validators: 1, centresValidate: true, stateLayout: 'sheets' },
+    { ...wanted, validators: 1, centresValidate: true },
     {
       names: ['home-1', 'home-2'],
       green: () => true,

@@ -193,7 +193,7 @@ test(
   }),
 );
 
-const TERMS = { energyWh: 1000n, ask: 150n, bid: 201n };
+const TERMS = { energyWh: 1000n, ask: 1500n, bid: 2011n };
 /** Delivered as traded; beside it the seller draws 100 Wh and the buyer feeds in 50. */
 const METERED = {
   seller: { importWh: 100n, exportWh: 1000n },
@@ -212,6 +212,10 @@ async function trade(): Promise<Settled> {
   const at = { seller: net.client('validator-2'), buyer: net.client('validator-4'), phases };
   const pool = printAccount(systemAccountId(chainId, 'pool:reward'));
   const pair: Pair = { seller: handOf(0), buyer: handOf(1) };
+  const centre = ['--key', nodePaths(net.dir, 'centre').key, '--dir', net.dir, '--wait'];
+  const funded = await run(net.dir, 'points', 'issue', pool, '1', ...centre);
+  assert.equal(funded.code, 0, funded.said);
+  await net.reach(await net.tip());
   const before = await moneyOf(at.seller, pool);
   const matched = await match(pair, TERMS, at);
   const after = await deliver(pair, matched.period, { ...METERED, client: at.seller, phases });
@@ -227,7 +231,7 @@ test(
     const { matched, after, pool, soldMoney } = await trade();
     const { before, sealed, revealed, cleared, paid } = matched;
     const { energyWh, ask, bid } = TERMS;
-    const [retail, feedIn] = [300n, 80n];
+    const [retail, feedIn] = [3000n, 800n];
     const bond = (energyWh * (retail - feedIn)) / 2n;
     const collateral = energyWh * (retail - feedIn);
     const price = (ask + bid) / 2n;
@@ -317,11 +321,12 @@ test(
     assert.equal(admitted.code, 0, admitted.said);
     const joined = await home.ended;
     assert.equal(joined.code, 0, joined.said);
+    assert.match(joined.said, /bills for 400 days on its centre, and for 45 days elsewhere\./);
     const { account } = JSON.parse(joined.out);
     assert.equal(JSON.parse(admitted.out).account, account);
     await net.reach(await net.tip(), ['validator-1']);
     const { available, meter } = await net.client('validator-1').call('account_get', { account });
-    assert.deepEqual([available, meter?.market], ['20000000', 'spot']);
+    assert.deepEqual([available, meter?.market], ['200000000', 'spot']);
     const { nodes, meter: own } = readSettings(join(dir, 'ann'));
     assert.deepEqual(own, { kind: 'simulated', seed: Number(number), roofKw: 0 });
     assert.ok(nodes.length > 1, 'it can ask other nodes');

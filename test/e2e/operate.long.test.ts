@@ -68,6 +68,7 @@ test('the page for several machines makes a community', {
     on('v4', 'until grep -q Waiting digits; do sleep 0.2; done'),
     on('centre', `${shell}${admit}`),
     'wait $home',
+    on('v4', 'cat digits'),
     on('v1', `${shell}${commandsOf(5)}`),
   ].join('\n');
   const inside = ['--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
@@ -80,6 +81,7 @@ test('the page for several machines makes a community', {
   assert.match(run.stdout, /\bmetered\b/);
   assert.match(run.stdout, /100 EUR issued/);
   assert.match(run.stdout, /Admitted as bb1/);
+  assert.match(run.stdout, /readings and bills for 400 days on its centre, and for 45 days else/);
   assert.match(run.stdout, /peers {6}5\n/);
   assert.match(run.stdout, /blocks are being made/);
   assert.doesNotMatch(run.stdout, /degraded/);

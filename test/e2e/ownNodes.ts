@@ -109,7 +109,6 @@ export class OwnNodes {
     await this.#files(
       ...['genesis', 'new', this.genesis, '--name', 'own', '--currency', 'EUR', '--demo'],
       ...['--feed-in', '0.08', '--retail', '0.30', '--grid', this.file('grid.json')],
-      ...['--layout', 'sheets'],
       ...['--rate', `${rate}`, '--wall-start', `${Date.now() + LEAD_MS}`],
       ...['--chain-start', `${CHAIN_START_MS}`, '--time', `${CHAIN_START_MS}`],
       ...['--centre', this.key(centre), '--centre-address', this.#address(centre)],

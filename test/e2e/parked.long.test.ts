@@ -79,7 +79,8 @@ const dir = mkdtempSync(join(tmpdir(), 'busbar-parked-'));
 const options = {
   rate: 1,
   homes: 2,
-  more: ['--centres-validate', '--layout', 'tree'],
+  layout: 'tree' as const,
+  more: ['--centres-validate'],
   program: PROGRAM,
 };
 const net = new DevNetwork(options);

@@ -118,7 +118,6 @@ test("a household's page on a sunny morning", options, async (t) => {
       validators: 1,
       centresValidate: true,
       homes,
-      stateLayout: 'sheets',
     },
     {
       name: 'Linden Road',

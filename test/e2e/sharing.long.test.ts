@@ -47,7 +47,8 @@ const contains = (files: readonly Buffer[], marks: readonly (Buffer | string)[])
 const net = new DevNetwork({
   rate: 1,
   homes: 1,
-  more: ['--market', 'sharing', '--layout', 'tree'],
+  layout: 'tree',
+  more: ['--market', 'sharing'],
 });
 const locate = (name: string): string => join(net.dir, name);
 test.after(() => net.close());

@@ -173,8 +173,8 @@ async function killRelayAt(kind: string, command: string): Promise<void> {
   const relay = await village.startRelay(command, { BUSBAR_PEER_RPC: trap });
   const terms = { tie: 'valley', market: 'spot', period: await openPeriod(), energyWh: 2000n };
   await Promise.all([
-    sendOffer(seller, { ...terms, side: 'sell', price: 100n }),
-    sendOffer(buyer, { ...terms, side: 'buy', price: 200n }),
+    sendOffer(seller, { ...terms, side: 'sell', price: 1000n }),
+    sendOffer(buyer, { ...terms, side: 'buy', price: 2000n }),
   ]);
   await until('the kill', () => relay.killed || undefined);
 }
@@ -186,7 +186,7 @@ async function tradeInTown(): Promise<void> {
     market: 'spot',
     period,
     energyWh: 500n as WattHour,
-    price: 150n as Price,
+    price: 1500n as Price,
     type: '',
     reserve: undefined,
     right: undefined,

@@ -53,5 +53,5 @@ test('quotes that miss in round 1 trade in round 2, with nobody typing', async (
   const { biddingRound, signed, energyWh } = (await findContract()) ?? assert.fail();
   assert.equal(biddingRound, '2');
   assert.deepEqual([signed, energyWh], [{ buyer: true, seller: true, grid: true }, '500']);
-  assert.match(market.readLog(2), /in round 2, the home bids for 0\.5 kWh at 0\.212 EUR/);
+  assert.match(market.readLog(2), /in round 2, the home bids for 0\.5 kWh at 0\.2120 EUR/);
 });

@@ -62,7 +62,6 @@ export class UnattendedMarket {
         homes: homes.length,
         validators: 1,
         centresValidate: true,
-        stateLayout: 'sheets',
       },
       {
         // A home's first bid depends on its key.

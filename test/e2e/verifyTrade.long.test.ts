@@ -9,7 +9,7 @@ import { TestConsole } from '../../community/test/console.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import type { RpcClient } from '../../lab/src/network/client.js';
 import { openClient } from '../../operator/src/connection/client.js';
-import { CHECKPOINT_MINUTES } from '../../operator/src/genesis/setupMarket.js';
+import { SETUP_CHAIN } from '../../operator/src/genesis/setupMarket.js';
 import { connectHome } from '../../sdk/src/sdk.js';
 import { readGenesis } from '../../state/src/genesis/genesis.js';
 import { SharedClock } from '../support/sharedClock.js';
@@ -20,7 +20,7 @@ import { Installed } from './installed.js';
 import { Phases } from './phases.js';
 import { openPeriod } from './trade.js';
 
-const CHECKPOINT_MS = CHECKPOINT_MINUTES * 60_000;
+const CHECKPOINT_MS = SETUP_CHAIN.consensus.checkpointMinutes * 60_000;
 const EXAMPLE = join('examples', 'programs', 'trades.ts');
 
 /** The same job with the three modules of the lower layer, and a balance. */

@@ -70,7 +70,6 @@ async function captureHousehold(browser: Browser): Promise<string> {
         validators: 1,
         centresValidate: true,
         homes: HOMES,
-        stateLayout: 'sheets',
       },
       {
         ...PRICES,

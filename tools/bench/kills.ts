@@ -95,7 +95,7 @@ async function run(net: DevNetwork): Promise<void> {
 const net = new DevNetwork({
   rate: Number(values.rate),
   homes: Number(values.homes),
-  more: ['--layout', layout],
+  layout,
 });
 try {
   await run(net);

@@ -136,7 +136,7 @@ async function run(street: Street, mechanism: Mechanism, variant?: Variant): Pro
   const profiles = variant?.addDevices?.(plain) ?? plain;
   const traded = await trade({
     ...variant,
-    market: { mechanism, preset: 'setup', ...PRICES, ...overrides },
+    market: { preset: 'setup', ...PRICES, ...overrides },
     profiles,
     taste: { seed, error: 0 },
     forecast: ownForecast,

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { EndpointFile } from '../../lab/src/network/files.js';
-import { DEMO_CONSENSUS } from '../../lab/src/network/genesis.js';
+import { QUICK_BLOCKS } from '../../lab/src/network/differences.js';
 import { present } from '../../core/src/assert.js';
 import { simulate } from '../../lab/src/sizing/model/run.js';
 import { SETTING_BOUNDS, settingOf } from '../../lab/src/sizing/model/setting.js';
@@ -69,7 +69,7 @@ try {
   const all = (name: 'frames' | 'bytes'): number => grown(name).reduce((a, b) => a + b) / heights;
   const model = simulate(
     settingOf({
-      ...{ ...DEMO_CONSENSUS, latencyMs: 0, txPerSecond: rate },
+      ...{ ...QUICK_BLOCKS, latencyMs: 0, txPerSecond: rate },
       heights: Math.min(heights, SETTING_BOUNDS.heights.max),
       uplinkMbps: SETTING_BOUNDS.uplinkMbps.max,
     }),

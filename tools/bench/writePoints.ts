@@ -41,7 +41,8 @@ async function network(): Promise<Processes> {
   const made = new DevNetwork({
     rate: 60,
     homes: 8,
-    more: ['--centres-validate', '--layout', layout],
+    layout,
+    more: ['--centres-validate'],
   });
   await made.up();
   await made.down();

@@ -199,7 +199,8 @@ async function warn(actor: Actor, body: BodyOf<'admit'>): Promise<void> {
       'the grid connection is permanently set to 0 kW in both directions, so the account can ' +
         'hold points but cannot trade (see --max-import and --max-export)',
     );
-  if (await isUnknownBus(actor, node)) warnOfUnknownBus(node);
+  if ((role === 'prosumer' || node !== '') && (await isUnknownBus(actor, node)))
+    warnOfUnknownBus(node);
 }
 
 function admitMeter({ participant, number, ...options }: AdmitOptions): Promise<void> {

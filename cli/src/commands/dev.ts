@@ -2,25 +2,14 @@
 import { resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { accountIdOf, printAccount } from '../../../core/src/ids.js';
-import { ProtocolError } from '../../../core/src/errors.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
-import type { Version } from '../../../core/src/rules.js';
-import type { Layout } from '../../../core/src/sheets.js';
 import type { Community } from '../../../lab/src/demo/community.js';
 import { type Desk, openDesk } from '../../../lab/src/demo/desk.js';
-import { FEEDER_HELP, layoutOf } from '../../../lab/src/demo/feederOption.js';
-import { GENERATED_START_MS } from '../../../lab/src/demo/generate.js';
-import { liveDays, liveProfiles, liveStartMs, openLive } from '../../../lab/src/demo/live.js';
+import { type DevOptions, openDevNetwork } from '../../../lab/src/demo/devNetwork.js';
+import { FEEDER_HELP } from '../../../lab/src/demo/feederOption.js';
+import { liveProfiles, openLive } from '../../../lab/src/demo/live.js';
 import { READY_MS } from '../../../lab/src/demo/prepare.js';
 import { showPage } from '../../../operator/src/connection/showPage.js';
-import { MARKET_ID, periodMsOf } from '../../../lab/src/network/genesis.js';
-import {
-  DEFAULT_HOMES,
-  findNetwork,
-  type LocalOptions,
-  makeNetwork,
-  rateOf,
-} from '../../../lab/src/network/local.js';
+import { MARKET_ID } from '../../../lab/src/network/genesis.js';
 import { clientOf, type NodeEndpoint } from '../../../lab/src/network/client.js';
 import { type EndpointFile, homeKeyPath, writeHomeKeys } from '../../../lab/src/network/files.js';
 import { type Network, type RunningNetwork, runNetwork } from '../../../lab/src/network/network.js';
@@ -29,7 +18,7 @@ import { isValidator } from '../../../lab/src/network/plan.js';
 import { runSteppedDev } from '../../../lab/src/stepping/steppedDev.js';
 import { untilSignal } from '../../../operator/src/signals.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../../../platform/src/print.js';
-import { createLayoutOption, createRulesOption } from '../options/rulesOption.js';
+import { createPaperOption } from '../options/genesis.js';
 import { wholeOption } from '../../../operator/src/arguments.js';
 import { networkPaths } from '../../../operator/src/connection/networkPaths.js';
 
@@ -54,21 +43,11 @@ Example:
   $ busbar dev --dir town --live --market two-round
   $ busbar dev --dir hill --live --market reputation --feeder thin
   $ busbar dev --dir lot --validators 25
-  $ busbar dev --dir city --homes 1000 --layout sheets
+  $ busbar dev --dir city --homes 1000
   $ busbar account show --key dev-data/keys/home-1.json --dir dev-data`;
 
-interface Options {
+interface Options extends DevOptions {
   readonly dir: string;
-  readonly rate?: number;
-  readonly step?: boolean;
-  readonly validators?: number;
-  readonly centresValidate?: boolean;
-  readonly homes?: number;
-  readonly market?: string;
-  readonly rules?: Version;
-  readonly layout?: Layout;
-  readonly feeder?: string;
-  readonly live?: boolean;
   readonly restart: boolean;
   readonly open: boolean;
   readonly json?: boolean;
@@ -76,8 +55,6 @@ interface Options {
 
 /** An answer of a busy node, wall ms. */
 const CALL_MS = 5000;
-/** Chain time starts so long after the files are made, wall ms. */
-const LEAD_MS = 3000;
 
 export function register(program: Command): void {
   program
@@ -104,8 +81,7 @@ export function register(program: Command): void {
       wholeOption('--homes', { min: 1, max: 1000 }),
     )
     .option('--market <mechanism>', 'market mechanism (default: call)')
-    .addOption(createRulesOption())
-    .addOption(createLayoutOption())
+    .addOption(createPaperOption('market'))
     .option('--feeder <file>', FEEDER_HELP)
     .option(
       '--live',
@@ -123,7 +99,7 @@ async function dev(options: Options): Promise<void> {
   const signal = untilSignal();
   const stop = new AbortController();
   void signal.then(() => stop.abort());
-  const network = await networkOf(dir, options);
+  const network = await openDevNetwork(dir, options);
   writeHomeKeys(dir, network.homes);
   const running = await runNetwork(network, {
     restart: options.restart,
@@ -183,53 +159,6 @@ function bindHomes({ network, endpoints, stepper }: RunningNetwork, desk: Desk):
     desk.begin(network, community.keepers);
     return community;
   };
-}
-
-async function networkOf(dir: string, options: Options): Promise<Network> {
-  const { rate: given, validators, centresValidate, homes, market, rules } = options;
-  const network = {
-    validators,
-    centresValidate,
-    homes,
-    market,
-    rules,
-    stateLayout: options.layout,
-  };
-  const wanted: LocalOptions = { kind: 'dev', rate: given, isStepped: options.step, ...network };
-  const found = findNetwork(dir, wanted);
-  const count = found?.plan.homes ?? homes ?? DEFAULT_HOMES;
-  const names = Array.from({ length: count }, (_, i) => `home-${i + 1}`);
-  const asked = { feeder: options.feeder, market: found?.plan.market ?? market };
-  if (options.live === true && hasTrait(asked.market, 'publishesBooks'))
-    throw new ProtocolError(
-      'USAGE',
-      '--live: homes do not trade in a sharing market; leave it out',
-    );
-  const layout =
-    asked.feeder === undefined
-      ? undefined
-      : layoutOf(asked, liveDays(names, periodMsOf(asked.market)));
-  if (found !== undefined) return (layout && findNetwork(dir, { ...wanted, layout })) ?? found;
-  const now = Date.now();
-  const rate = rateOf(wanted);
-  const periodMs = periodMsOf(market);
-  // A day that goes by in minutes begins in the morning, so that its sun is still to come.
-  const isMorning = options.live === true || rate !== 1;
-  const startMs = isMorning ? liveStartMs(now) : Math.floor(now / periodMs) * periodMs;
-  return makeNetwork(
-    dir,
-    { ...wanted, layout },
-    {
-      names,
-      green: (i) => i % 2 === 0,
-      retail: '0.30',
-      feedIn: '0.08',
-      currency: 'EUR',
-      rate,
-      wallStartMs: now + LEAD_MS,
-      chainStartMs: options.step === true ? GENERATED_START_MS : startMs,
-    },
-  );
 }
 
 function printUp(

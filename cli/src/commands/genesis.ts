@@ -6,8 +6,7 @@ import { toHex } from '../../../core/src/bytes.js';
 import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasParam } from '../../../core/src/markets.js';
-import { NEWEST_VERSION, type Version } from '../../../core/src/rules.js';
-import type { Layout } from '../../../core/src/sheets.js';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
 import { toleranceOf } from '../../../operator/src/doctor/community.js';
 import {
@@ -18,23 +17,28 @@ import {
 import {
   consensusJson,
   integerIn,
-  createMarketJson,
-  type MarketOptions,
   setting,
   type Settings,
 } from '../../../operator/src/genesis/genesisMarket.js';
-import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
+import {
+  createMarketJson,
+  type NewMarketOptions,
+  placeMarket,
+} from '../../../operator/src/genesis/newMarket.js';
+import {
+  createChainSettings,
+  findSetupPriceDecimals,
+} from '../../../operator/src/genesis/setupMarket.js';
+import { feederJson, readFeederFile } from '../../../operator/src/grid/feederFile.js';
 import { type JsonOption, printJson, printLine } from '../../../platform/src/print.js';
 import { writeSound } from '../../../operator/src/genesis/soundGenesis.js';
 import { say } from '../printing/genesis.js';
 import { addPeer, registerParts } from './genesisParts.js';
-import { createLayoutOption, createRulesOption } from '../options/rulesOption.js';
 import { withFile, withMarket } from '../options/genesis.js';
 
-interface NewOptions extends JsonOption, MarketOptions {
+interface NewOptions extends JsonOption, NewMarketOptions {
   readonly name: string;
-  readonly rules?: Version;
-  readonly layout?: Layout;
+  readonly feeder?: string;
   readonly demo?: boolean;
   readonly rate: string;
   readonly wallStart: string;
@@ -57,8 +61,8 @@ interface NewOptions extends JsonOption, MarketOptions {
 
 const HELP = `
 Give a public key as 64 hex digits, or as a key file, from which only the public key is read. All
-values are checked as a node checks them. docs/reference/parameters.md lists all parameters with
-units and defaults.
+values are checked as a node checks them. A new chain and its markets get the settings of "busbar
+setup", unless an option replaces them. docs/reference/parameters.md lists all parameters.
 
 Example: a spot market, a bilateral market beside it, one feeder line, and a home with a validator:
   $ busbar genesis new g.json --name lindenhof --currency EUR --mechanism uniform \\
@@ -90,6 +94,7 @@ function registerNew(genesis: Command): void {
   withFile(withMarket(genesis.command('new')))
     .description('create a genesis file with one market')
     .requiredOption('--name <name>', 'name of the chain')
+    .requiredOption('--currency <code>', 'currency of the points, such as EUR')
     .requiredOption('--centre <hex>', 'public key of the trading centre')
     .requiredOption('--grid <hex>', 'public key of the DSO')
     .option('--centre-address <multiaddr>', 'address where the centre listens')
@@ -99,8 +104,7 @@ function registerNew(genesis: Command): void {
     )
     .option('--standby-address <multiaddr>', 'address where the standby node listens')
     .option('--regulator <hex>', 'public key of the regulator')
-    .addOption(createRulesOption())
-    .addOption(createLayoutOption())
+    .option('--feeder <file>', 'JSON file with the branches; reputation and neighbourhood need it')
     .option(
       '--demo',
       'make a demo chain, which allows a --rate above 1 and one person to hold all keys',
@@ -113,10 +117,9 @@ function registerNew(genesis: Command): void {
       'chain time of the first block; must be the start of a period in every market',
       '0',
     )
-    .option('--currency <code>', 'currency of the points', 'CNY')
     .option(
       '--price-decimals <n>',
-      'decimals of a price, 0 to 6 (default: 3, or as many as --feed-in has)',
+      'decimals of a price, 0 to 6 (default: 4, or as many as a given price has)',
     )
     .option(
       '--grid-credit-limit <units>',
@@ -133,15 +136,30 @@ function registerNew(genesis: Command): void {
     .action(create);
 }
 
+function createSettings(o: NewOptions): GenesisJson {
+  const priceDecimals =
+    o.priceDecimals === undefined
+      ? findSetupPriceDecimals(o)
+      : integerIn('--price-decimals', o.priceDecimals);
+  const feeder = o.feeder === undefined ? [] : readFeederFile(o.feeder);
+  const given = createMarketJson(o.market, o, { version: NEWEST_VERSION, priceDecimals });
+  const market = placeMarket(given, feeder, 'give --feeder FILE');
+  const { currency, gridCreditLimit } = o;
+  const consensus = consensusJson(o.consensus);
+  const settings = createChainSettings({ currency, priceDecimals, market, consensus });
+  return {
+    ...settings,
+    money: { ...settings.money, gridCreditLimit },
+    ...(feeder.length > 0 && { feeder: feederJson(feeder) }),
+  };
+}
+
 function create(file: string, o: NewOptions): void {
   const centre = publicKeyHex(o.centre, '--centre');
   const standby = o.standby && publicKeyHex(o.standby, '--standby');
   if (standby === undefined && o.standbyAddress !== undefined)
     throw new ProtocolError('USAGE', '--standby-address also needs --standby HEX');
-  const { rules: format = NEWEST_VERSION } = o;
   const json: GenesisJson = {
-    format,
-    ...(o.layout === 'sheets' && { layout: o.layout }),
     name: o.name,
     demo: o.demo === true,
     time: integerIn('--time', o.time),
@@ -150,15 +168,7 @@ function create(file: string, o: NewOptions): void {
       chainStartMs: integerIn('--chain-start', o.chainStart),
       rate: integerIn('--rate', o.rate),
     },
-    money: {
-      currency: o.currency,
-      priceDecimals:
-        o.priceDecimals === undefined
-          ? priceDecimalsFor({ '--feed-in': o.feedIn, '--retail': o.retail })
-          : integerIn('--price-decimals', o.priceDecimals),
-      ...(o.gridCreditLimit !== undefined && { gridCreditLimit: o.gridCreditLimit }),
-    },
-    consensus: consensusJson(o.consensus),
+    ...createSettings(o),
     centres: [
       { name: 'centre', publicKey: centre },
       ...(standby === undefined ? [] : [{ name: 'standby', publicKey: standby }]),
@@ -171,7 +181,6 @@ function create(file: string, o: NewOptions): void {
     peers: [],
     accounts: [],
     pools: { reward: o.reward, grants: o.grants },
-    markets: [createMarketJson(o.market, o, format)],
   };
   addPeer(json, centre, o.centreAddress);
   if (standby !== undefined) addPeer(json, standby, o.standbyAddress);

@@ -14,12 +14,13 @@ import {
   readGenesisJson,
 } from '../../../operator/src/genesis/genesisFile.js';
 import {
-  type MarketOptions,
   createMarketJson,
-} from '../../../operator/src/genesis/genesisMarket.js';
+  type NewMarketOptions,
+  placeMarket,
+} from '../../../operator/src/genesis/newMarket.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import type { JsonOption } from '../../../platform/src/print.js';
-import { writeSound } from '../../../operator/src/genesis/soundGenesis.js';
+import { readBegun, writeSound } from '../../../operator/src/genesis/soundGenesis.js';
 import { withFile, withMarket } from '../options/genesis.js';
 import { say } from '../printing/genesis.js';
 
@@ -88,11 +89,7 @@ export function registerParts(genesis: Command): void {
   withFile(withMarket(genesis.command('add-market')))
     .description('add another market')
     .requiredOption('--id <id>', 'market id: a-z, 0-9, -')
-    .action((file: string, o: MarketOptions & JsonOption & { readonly id: string }) =>
-      change(file, o, (json) => {
-        add(json, 'markets', createMarketJson(o.id, o, Number(json.format)));
-      }),
-    );
+    .action(addMarket);
   withFile(genesis.command('add-line'))
     .description('add a branch to the feeder; add branches from the transformer outwards')
     .requiredOption('--id <id>', 'id of the branch')
@@ -169,6 +166,13 @@ const addValidator = (file: string, o: ValidatorOptions): void =>
       ...(creditOf !== undefined && { creditOf }),
     });
     addPeer(json, keyOf(o), o.address);
+  });
+
+const addMarket = (file: string, o: NewMarketOptions & JsonOption & { id: string }): void =>
+  change(file, o, (json) => {
+    const { format: version, priceDecimals, feeder } = readBegun(json);
+    const market = createMarketJson(o.id, o, { version, priceDecimals });
+    add(json, 'markets', placeMarket(market, feeder, 'first add its branches with add-line'));
   });
 
 /** The nodes of the feeder are the ends of its lines, so nobody has to name them. */

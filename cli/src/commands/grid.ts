@@ -57,7 +57,7 @@ export function register(program: Command): void {
     .addHelpText('after', RUN_HELP)
     .action(run);
   withSubmit(grid.command('feeder'))
-    .description('propose the feeder to the validators, before a reputation market is opened')
+    .description('propose the feeder to the validators; it is final once a market uses it')
     .argument('<file>', 'JSON file with the branches and their capacities in kW')
     .addHelpText('after', '\nExample:\n  $ busbar grid feeder feeder.json --dir ./net')
     .action(proposeFeeder);

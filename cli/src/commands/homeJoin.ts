@@ -4,8 +4,12 @@ import { existsSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { PRIVACY_NOTICE } from '../../../rpc/src/client/inviting.js';
+import { present } from '../../../core/src/assert.js';
+import { toHex } from '../../../core/src/bytes.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { type Invitation, INVITATION } from '../../../core/src/joining.js';
+import { takesMeters } from '../../../core/src/mechanismTraits.js';
+import type { RetentionPeriods } from '../../../core/src/retention.js';
 import {
   type HomeKeys,
   hasKeys,
@@ -121,6 +125,7 @@ async function join(file: string, options: JoinOptions): Promise<void> {
   });
   // Its one-time key is of no use to anybody now.
   if (existsSync(file)) rmSync(file, { force: true });
+  await stateRetention(invitation, keys);
   if (options.json === true) return printJson({ account, dir });
   printLine(`Admitted as ${account}.`);
   printLine(
@@ -129,6 +134,36 @@ async function join(file: string, options: JoinOptions): Promise<void> {
   );
   printLine('and anybody who has it can act for you.');
   printLine(formatStartAdvice(options.dir));
+}
+
+export function describeRetention({ centreDays, nodeDays }: RetentionPeriods): string {
+  const describe = (days: number): string => (days === 0 ? 'for good' : `for ${days} days`);
+  const others =
+    nodeDays === centreDays ? '' : ` on its centre, and ${describe(nodeDays)} elsewhere`;
+  return `This community stores your readings and bills ${describe(centreDays)}${others}.`;
+}
+
+/** A node reports its chain's retention only to a home that is admitted. */
+async function stateRetention({ nodes }: Invitation, keys: HomeKeys): Promise<void> {
+  const { openLinks } = await import('../../../home/src/link/link.js');
+  const { all, close } = await openLinks({
+    seed: keys.owner,
+    nodes: nodes
+      .slice(0, 1)
+      .map(({ publicKey, address }) => ({ name: address, publicKey: toHex(publicKey), address })),
+  });
+  try {
+    const link = present(all[0], 'the invitation names a node');
+    if (!(await link.call('chain_parameters', {})).markets.some(takesMeters)) return;
+    const kept = await link.call('chain_retention', {});
+    const periods = { centreDays: Number(kept.centreDays), nodeDays: Number(kept.nodeDays) };
+    printDiagnostic(describeRetention(periods));
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    printDiagnostic(`Ask your operator how long readings are stored: ${error.message}`);
+  } finally {
+    await close();
+  }
 }
 
 export const formatStartAdvice = (dir: string): string =>

@@ -2,6 +2,9 @@
 // of one, from a delivery period on, and the notice that they need. The validators decide
 // (consensus 8.5): `busbar changes` has what they say.
 import type { Command } from 'commander';
+import { hasRegister, openRegister } from '../../../community/src/office/openRegister.js';
+import { findRegisterDir } from '../../../community/src/office/registerDir.js';
+import { readCommunity } from '../../../community/src/register/community.js';
 import { setting } from '../../../operator/src/genesis/genesisMarket.js';
 import { openNode, previewAndPropose, type PreviewOptions } from '../governance/proposal.js';
 import {
@@ -11,13 +14,15 @@ import {
   type TermsOptions,
 } from '../../../operator/src/governance/terms.js';
 import { showOrProposeNotice } from '../governance/leastNotice.js';
+import { ZONE_HELP } from '../options/genesis.js';
 import { withPreview, withSubmit } from '../options/signing.js';
 
 const PROPOSE_HELP = `
-Parameters that you do not name keep their values. In a metered market, a price at the midpoint of
-the retail and feed-in prices stays at the midpoint; --param price=middle returns to the midpoint
-from a fixed price. Periods that are already open for trading keep their parameters. By default a
-bilateral market is open about 32 days ahead, so its new parameters cannot apply sooner.
+Parameters that you do not name keep their values; a new market gets the settings of "busbar setup",
+as far as the chain's rules version has them. In a metered market, a price at the midpoint of the
+retail and feed-in prices stays at the midpoint; --param price=middle returns to the midpoint from a
+fixed price. Periods that are already open for trading keep their parameters. By default a bilateral
+market is open about 32 days ahead, so its new parameters cannot apply sooner.
 
 Once a market has had a meter, new prices and fees need the chain's least notice ("busbar market
 notice"), counted from the last approval. With several validators, the default date adds three days
@@ -31,7 +36,7 @@ withdraw" withdraws the proposal.
 Examples:
   $ busbar market propose spot --param retail=0.32 --from 2027-01-01 --dir ./net
   $ busbar market propose spot --param tariffs=06:00/0.34/0.08,22:00/0.24/0.08 \\
-      --param utcOffset=+01:00 --param summerTime=eu --dir ./net
+      --zone Europe/Vienna --dir ./net
   $ busbar market propose spot --param maxOrders=100000 --dir ./net
   $ busbar market propose street --mechanism uniform --feed-in 0.08 --retail 0.30 --dir ./net`;
 
@@ -69,6 +74,7 @@ export function registerTerms(market: Command): void {
       "when the change applies, in this machine's time zone unless you give an offset; " +
         'default: in seven days, or as soon as possible after that',
     )
+    .option('--zone <zone>', `${ZONE_HELP}; default: the market's, or the community's`)
     .option('--mechanism <name>', 'mechanism of a new market')
     .option(
       '--feed-in <price>',
@@ -123,9 +129,24 @@ async function withdraw(id: string, options: PreviewOptions & { from?: string })
   await previewAndPropose(actor, await createWithdrawal(actor, id, options), options);
 }
 
+function readRegisterZone(options: PreviewOptions): string | undefined {
+  const dir = findRegisterDir(options);
+  if (dir === undefined || !hasRegister(dir)) return undefined;
+  const register = openRegister(dir);
+  try {
+    // A register that was never told where its community is says UTC too.
+    const { zone, country } = readCommunity(register);
+    return zone === 'UTC' && country === '' ? undefined : zone;
+  } finally {
+    register.close();
+  }
+}
+
 async function propose(id: string, options: PreviewOptions & TermsOptions): Promise<void> {
   const actor = await openNode(options);
-  await previewAndPropose(actor, (await createTerms(actor, id, options)).tx, options);
+  const findCommunityZone = (): string | undefined => readRegisterZone(options);
+  const { tx } = await createTerms(actor, id, { ...options, findCommunityZone });
+  await previewAndPropose(actor, tx, options);
 }
 
 async function close(id: string, options: PreviewOptions & { from?: string }): Promise<void> {

@@ -68,8 +68,8 @@ export function register(program: Command): void {
     )
     .action(read);
   withSubmit(meter.command('enrol'))
-    .description('move your meter to another market, from the earliest possible period')
-    .requiredOption('--market <id>', 'the new market')
+    .description('move your meter to another market, or name its first bus in its present market')
+    .requiredOption('--market <id>', 'the new market, or the present one')
     .option(
       '--grid-node <id>',
       "bus of the feeder to which the meter is connected; default: your account's bus",

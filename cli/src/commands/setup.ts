@@ -9,7 +9,7 @@ import type { AddressOptions } from '../neighbours/address.js';
 const HELP = `
 At a terminal it asks for what is missing. An existing community is never overwritten: it is started
 again, and only --url, --backups and --service change it. Without a service, the community runs
-until you press Ctrl-C. Its chain gets the layout sheets, which needs the least memory.
+until you press Ctrl-C.
 
 Examples:
   $ busbar setup
@@ -31,6 +31,7 @@ export function register(program: Command): void {
     .option('--price <price>', 'price of a shared kWh, before VAT; optional for auctions')
     .option('--retail <price>', 'price of a kWh from the grid; not for sharing')
     .option('--feed-in <price>', 'price that the grid pays for a kWh; not for sharing')
+    .option('--feeder <file>', 'JSON file with the branches; reputation and neighbourhood need it')
     .option('--from <day>', 'first day of the sharing price; default: 1 January of last year')
     .option('--currency <code>', "default: the country's")
     .option(

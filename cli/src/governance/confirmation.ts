@@ -9,7 +9,7 @@ import { supports } from '../../../core/src/rules.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import { type NodeOptions, openClient } from '../../../operator/src/connection/client.js';
 import { hasKind } from '../../../operator/src/connection/rulesOfChain.js';
-import { CHECKPOINT_MINUTES } from '../../../operator/src/genesis/setupMarket.js';
+import { SETUP_CHAIN } from '../../../operator/src/genesis/setupMarket.js';
 import { openNode, propose } from './proposal.js';
 import { printDiagnostic, printJson, printLine, printTable } from '../../../platform/src/print.js';
 import type { ResultOf } from '../../../rpc/src/client/typedClient.js';
@@ -91,7 +91,8 @@ export async function openNodeFor(options: SubmitOptions, kind: TxKind): Promise
 
 export async function proposeCountersigning(text: string, options: SubmitOptions): Promise<void> {
   const { max } = CONSENSUS_RANGES.checkpointMinutes;
-  const given = text === 'on' ? `${CHECKPOINT_MINUTES}` : text === 'off' ? '0' : text;
+  const given =
+    text === 'on' ? `${SETUP_CHAIN.consensus.checkpointMinutes}` : text === 'off' ? '0' : text;
   const minutes = /^\d{1,4}$/.test(given) ? Number(given) : -1;
   if (minutes < 0 || minutes > max)
     throw new ProtocolError(

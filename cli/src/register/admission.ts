@@ -38,8 +38,9 @@ export async function printRequests(client: RpcClient, json: boolean): Promise<v
 
 export function warnOfUnknownBus(bus: string): void {
   printDiagnostic(
-    `no branch of the feeder leads to bus ${bus}: markets that check branch limits will ` +
-      'reject bids from it, and a neighbourhood market treats it as the root of the feeder',
+    `${bus === '' ? 'no --grid-node was given' : `no branch of the feeder leads to bus ${bus}`}: ` +
+      "markets that check branch limits will reject the household's bids, and a neighbourhood " +
+      'market places it at the root. It can name its bus with busbar meter enrol --grid-node',
   );
 }
 

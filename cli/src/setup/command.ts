@@ -67,7 +67,7 @@ const EXIT_MS = 200;
 /** The options that only a new community takes. */
 export const FOUNDING = [
   ...['name', 'country', 'zone', 'market', 'price', 'feedIn', 'retail'],
-  ...['currency', 'language', 'interval', 'from', 'port', 'host'],
+  ...['currency', 'language', 'interval', 'from', 'port', 'host', 'feeder'],
 ] as const as readonly (keyof SetUpOptions)[];
 
 async function create(dir: string, options: SetUpOptions): Promise<void> {

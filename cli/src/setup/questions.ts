@@ -1,6 +1,9 @@
 // Asks at the terminal for the answers to `busbar setup` that no flag gave.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { usesFeeder } from '../../../operator/src/genesis/newMarket.js';
+import { readFeederFile } from '../../../operator/src/grid/feederFile.js';
+import { shipped } from '../../../operator/src/installation.js';
 import { printDiagnostic } from '../../../platform/src/print.js';
 import { askLine } from '../../../platform/src/askLine.js';
 import * as answers from '../../../launcher/src/setup/answers.js';
@@ -8,7 +11,7 @@ import type { NewCommunity } from '../../../launcher/src/setup/create.js';
 
 type Answers = Pick<
   NewCommunity,
-  'name' | 'country' | 'zone' | 'market' | 'price' | 'feedIn' | 'retail'
+  'name' | 'country' | 'zone' | 'market' | 'price' | 'feedIn' | 'retail' | 'feeder'
 >;
 export type GivenAnswers = Partial<Answers> & Pick<NewCommunity, 'currency'>;
 
@@ -59,6 +62,19 @@ const KINDS_EXPLAINED = [
   '  3  private grid with live meters: members prepay, and an auction sets the price (uniform)',
 ];
 
+const FEEDER_QUESTION: Question<string> = {
+  flag: '--feeder',
+  text: 'Feeder file',
+  explanation: [
+    "This market needs your grid's cables in a JSON file, which cannot be changed later.",
+    `For an example, see ${shipped('examples/feeder/hill.json')}`,
+  ],
+  parse(path) {
+    readFeederFile(path);
+    return path;
+  },
+};
+
 /** Throws USAGE, which names the flag, for an answer that is unsound or cannot be asked for. */
 export async function askAnswers(given: GivenAnswers): Promise<Answers> {
   const name = await ask(given.name, {
@@ -100,5 +116,6 @@ export async function askAnswers(given: GivenAnswers): Promise<Answers> {
   }
   if (isSharing || answers.hasFixedPrice(market))
     price = await askPrice(price, '--price', 'Price of shared energy');
-  return { name, country, zone, market, price, feedIn, retail };
+  const feeder = usesFeeder(market) ? await ask(given.feeder, FEEDER_QUESTION) : given.feeder;
+  return { name, country, zone, market, price, feedIn, retail, feeder };
 }

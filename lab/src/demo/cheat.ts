@@ -12,7 +12,8 @@ import type { AnyTable, Table } from '../../../state/src/table.js';
 import { World } from '../../../state/src/world.js';
 
 /** Five cents at three decimals of a price. */
-const OVERCHARGE = 50_000n;
+/** Five cents, with the demo's four decimals of a price. */
+const OVERCHARGE = 500_000n;
 
 const isDemoNode = (config: string): boolean => readOwnGenesis(loadOptions(config)).demo;
 

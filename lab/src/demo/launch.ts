@@ -62,7 +62,7 @@ export interface Launch extends Day {
   readonly onSummary: (summary: Summary) => void;
 }
 
-const describeNetwork = ({ options, profiles, paper }: Day): LocalOptions => ({
+export const describeNetwork = ({ options, profiles, paper }: Day): LocalOptions => ({
   kind: 'demo',
   isOneProcess: options.oneProcess,
   paysVerifiers: true,

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { clientOf, type NodeEndpoint } from '../network/client.js';
 import { DEFAULT_PERIOD_MS, type Mechanism, OFFSETS } from '../../../core/src/markets.js';
-import { DEMO_CONSENSUS } from '../network/genesis.js';
+import { QUICK_BLOCKS } from '../network/differences.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { BLOCKS_PER_PHASE } from '../../../client/src/agent/pace.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -77,7 +77,7 @@ export async function measureFinality(
     const atMs = performance.now();
     if (seen !== undefined && seen.height !== last?.height) {
       const isNext = last !== undefined && seen.height === last.height + 1;
-      if (isNext) took.push(atMs - (last?.atMs ?? 0) - DEMO_CONSENSUS.maxIdleMs);
+      if (isNext) took.push(atMs - (last?.atMs ?? 0) - QUICK_BLOCKS.maxIdleMs);
       last = { height: seen.height, atMs };
     }
     await sleep(POLL_MS);

@@ -3,13 +3,8 @@
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasParam } from '../../../core/src/markets.js';
-import {
-  connectionKw,
-  DEMO_CONSENSUS,
-  leadMsOf,
-  mechanismOf,
-  periodMsOf,
-} from '../network/genesis.js';
+import { QUICK_BLOCKS } from '../network/differences.js';
+import { connectionKw, leadMsOf, mechanismOf, periodMsOf } from '../network/genesis.js';
 import { type Network, type RunningNetwork, removeNetwork } from '../network/network.js';
 import type { Stepper } from '../stepping/stepper.js';
 import { fastestRate, measureFinality, measureLoad, untilConnected } from './measure.js';
@@ -87,7 +82,7 @@ export async function prepareNetworks(
   if (options.setUp !== undefined) startMs += SET_UP_MS;
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     const began = Date.now();
-    const leadMs = Math.max(LEAST_LEAD_MS, startMs + TIMED_BLOCKS * DEMO_CONSENSUS.maxIdleMs);
+    const leadMs = Math.max(LEAST_LEAD_MS, startMs + TIMED_BLOCKS * QUICK_BLOCKS.maxIdleMs);
     const isLast = attempt === ATTEMPTS;
     say(`Starting the nodes. The chain's clock starts in ${Math.ceil(leadMs / 1000)} s.`);
     const verdict = await start({ rate, wallStartMs: Math.ceil(began + leadMs) });

@@ -6,19 +6,17 @@ import { present } from '../../../core/src/assert.js';
 import { utf8ToBytes } from '../../../core/src/bytes.js';
 import { SIGNATURE_BYTES } from '../../../core/src/ed25519.js';
 import { sha256 } from '../../../core/src/hash.js';
-import { MARKET_PARAMS, topOf } from '../../../core/src/marketParams.js';
+import { hasParam, MARKET_PARAMS, type Mechanism, topOf } from '../../../core/src/markets.js';
 import type { Version } from '../../../core/src/rules.js';
 import { type Secret, type Wallet, walletOf } from '../../../client/src/agent/wallet.js';
 import { openCrypto } from '../../../platform/src/crypto/backend.js';
-import {
-  createSetupMarket,
-  findSetupPriceDecimals,
-} from '../../../operator/src/genesis/setupMarket.js';
+import { createSetupMarket, listSetupParams } from '../../../operator/src/genesis/setupMarket.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { genesisFor } from '../demo/prepare.js';
 import type { HomeProfile, Profiles } from '../demo/profiles.js';
-import { makeGenesis, mechanismOf, periodMsOf } from '../network/genesis.js';
+import { type LocalGenesis, makeGenesis, mechanismOf, periodMsOf } from '../network/genesis.js';
 import { usualLayout } from '../network/layout.js';
+import { keepPublished, PUBLISHED_VERSION } from '../network/published.js';
 
 export interface MarketSetting {
   readonly mechanism: string;
@@ -27,7 +25,7 @@ export interface MarketSetting {
   readonly feedIn: string;
   /** `setup`: the market that `busbar setup` writes. Absent: that of a demo of rules version 6. */
   readonly preset?: 'setup' | undefined;
-  /** The rules version; absent: the newest. */
+  /** The rules version; absent: that of the published results. */
   readonly format?: Version | undefined;
   /** As a genesis file has them; they replace the defaults. */
   readonly params?: object | undefined;
@@ -42,40 +40,44 @@ export interface Founded {
   readonly validator: Wallet;
 }
 
-/** What an experiment changes of it. */
-interface GenesisFile {
-  readonly money: object;
-  readonly accounts: readonly { readonly balance: string }[];
-  readonly pools: object;
-  readonly markets: readonly { readonly params: object; readonly modules?: object }[];
-}
-
 /** Runs without a preset stay with this version, so that their results never change. */
 const PLAIN_VERSION = 6;
 
-/** Finds the rules version of a run without a preset: later only if its parameters need that. */
-export function findPlainVersion({
+/** Finds the rules version of a run in a file: later only if its parameters need that. */
+export function findRunVersion({
   params,
   modules,
-}: Pick<MarketSetting, 'params' | 'modules'>): Version {
+  preset,
+}: Pick<MarketSetting, 'params' | 'modules' | 'preset'>): Version {
   const named = Object.keys({ ...params, ...modules });
   const needed = Object.values(MARKET_PARAMS).filter(({ file }) => named.includes(topOf(file)));
-  return Math.max(PLAIN_VERSION, ...needed.map(({ broughtBy }) => broughtBy)) as Version;
+  const least = preset === undefined ? PLAIN_VERSION : PUBLISHED_VERSION;
+  return Math.max(least, ...needed.map(({ broughtBy }) => broughtBy)) as Version;
 }
 
-/** Replaces what `busbar setup` writes differently from a demo. It funds no reward pool. */
-function applySetup(
-  json: GenesisFile,
-  { mechanism, retail, feedIn, params }: MarketSetting,
-): GenesisFile {
-  const wanted = { mechanism: mechanismOf(mechanism), retail, feedIn };
-  const market = createSetupMarket(wanted);
-  return {
-    ...json,
-    money: { ...json.money, priceDecimals: findSetupPriceDecimals(wanted) },
-    pools: {},
-    markets: [{ ...market, params: { ...market.params, ...params } }],
-  };
+/** What a demo of that version added to the defaults of the format. */
+function listPlainParams(mechanism: Mechanism): object {
+  const { anonymous: _, ...params } = listSetupParams(mechanism, PLAIN_VERSION);
+  return { ...params, ...(hasParam(mechanism, 'creditOnly') && { creditOnly: true }) };
+}
+
+/** `busbar setup` funds no reward pool. */
+function applyPreset(local: LocalGenesis, setting: MarketSetting) {
+  const { retail, feedIn, params, preset, format = PUBLISHED_VERSION } = setting;
+  const {
+    consensus: { checkpointMinutes: _, ...consensus },
+    ...kept
+  } = keepPublished(local, setting);
+  const json = { ...kept, format, layout: 'tree', consensus };
+  const mechanism = mechanismOf(setting.mechanism);
+  if (preset === undefined) {
+    const plain = listPlainParams(mechanism);
+    const markets = json.markets.map((one) => ({ ...one, params: { ...plain, ...one.params } }));
+    return { ...json, markets };
+  }
+  const market = createSetupMarket({ mechanism, retail, feedIn });
+  const markets = [{ ...market, params: { ...market.params, ...params } }];
+  return { ...json, money: local.money, pools: {}, markets };
 }
 
 const NO_SIGNATURE = new Uint8Array(SIGNATURE_BYTES);
@@ -95,9 +97,10 @@ export function found(profiles: Profiles, market: MarketSetting, seed: number): 
   const periodMs = periodMsOf(market.mechanism);
   const demo = genesisFor({ ...market, market: market.mechanism }, profiles);
   const isSetup = market.preset === 'setup';
-  const plain = makeGenesis({
+  const local = makeGenesis({
     ...{ ...market, ...demo, name: 'experiment', rate: 1, wallStartMs: 0 },
-    defaultsVersion: PLAIN_VERSION,
+    paper: {},
+    isShow: true,
     centres: [{ name: 'centre', publicKey: secretOf('centre').publicKey, address: '' }],
     validators: [{ name: 'v1', publicKey: validator.owner.publicKey, address: '' }],
     grid: grid.owner.publicKey,
@@ -109,8 +112,8 @@ export function found(profiles: Profiles, market: MarketSetting, seed: number): 
       green: demo.green(i),
       connectionKw: demo.connectionKw(i),
     })),
-  }) as GenesisFile;
-  const json = isSetup ? applySetup(plain, market) : plain;
+  });
+  const json = applyPreset(local, market);
   const markets = json.markets.map((one) => ({
     ...one,
     modules: { ...one.modules, ...market.modules },

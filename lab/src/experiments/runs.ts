@@ -9,7 +9,7 @@ import type { Working } from '../results/working.js';
 import { comparisonOf, type NamedOutcome } from './comparison.js';
 import { type Days, daysOf } from './days.js';
 import type { Experiment, Run } from './experiment.js';
-import { findPlainVersion, found } from './founding.js';
+import { findRunVersion, found } from './founding.js';
 import { outcomeOf } from './outcome.js';
 import { trade, type Trial } from './trade.js';
 import { findCheat } from './faults.js';
@@ -89,7 +89,7 @@ function trialOf(experiment: Experiment, run: Run, days: Days): Trial {
   const { seed, retail, feedIn } = experiment;
   const { market: mechanism, params, modules, strategy = ownStrategy, followers, forecast } = run;
   const { preset } = run;
-  const format = preset === undefined ? findPlainVersion(run) : undefined;
+  const format = findRunVersion(run);
   const plain = days.profilesIn(periodMsOf(mechanism));
   const stranger = followers?.find((name) => !plain.homes.some((home) => home.name === name));
   if (stranger !== undefined) throw refusal(experiment, run, `there is no home ${stranger}`);

@@ -11,45 +11,28 @@ import {
   type Mechanism,
   OFFSETS,
 } from '../../../core/src/markets.js';
-import { NEWEST_VERSION, supports, type Version } from '../../../core/src/rules.js';
-import type { Layout as StateLayout } from '../../../core/src/sheets.js';
-import { CONSENSUS_RANGES } from '../../../core/src/params.js';
+import { NEWEST_VERSION } from '../../../core/src/rules.js';
 import { MINUTE_MS } from '../../../core/src/time.js';
 import type { BeaconJson } from '../../../operator/src/keys/beaconClaim.js';
-import { priceDecimalsFor } from '../../../operator/src/genesis/prices.js';
-import { listSetupModules, listSetupParams } from '../../../operator/src/genesis/setupMarket.js';
-import { feederJson, type Layout } from './layout.js';
+import type { MarketJson } from '../../../operator/src/genesis/genesisMarket.js';
+import type { PaperMarket } from '../../../operator/src/genesis/papers.js';
+import {
+  addSetupValues,
+  createChainSettings,
+  findSetupPriceDecimals,
+} from '../../../operator/src/genesis/setupMarket.js';
+import { feederJson } from '../../../operator/src/grid/feederFile.js';
+import { listDevConsensus, listEvenPhases } from './differences.js';
+import type { Layout } from './layout.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
-
-/** Quick blocks, since the clock is quick too; all wall ms. */
-export const DEMO_CONSENSUS = {
-  minBlockMs: 50,
-  maxIdleMs: 2000,
-  proposeTimeoutMs: 400,
-  voteTimeoutMs: 200,
-  driftMs: 300,
-  // The third default in a row costs the duty of a validator: its credit is 96 then.
-  validatorMinCredit: 97,
-} as const;
 
 /** So many validators run in processes of their own, on any machine. */
 const MAX_ALONE = 7;
 /** More nodes share one: a small machine would be busy with processes and links alone. */
 export const isCrowd = (validators: number): boolean => validators > MAX_ALONE;
 
-/**
- * A block of many validators takes a machine longer, and there are fewer. Nobody is away while the
- * others are there, so to wait for each other costs nothing.
- */
-const CROWD_CONSENSUS = {
-  ...DEMO_CONSENSUS,
-  minBlockMs: 500,
-  proposeTimeoutMs: 5000,
-  voteTimeoutMs: 5000,
-} as const;
-
-/** On a stepped clock, wall time is chain time. Empty blocks would only slow its steps down. */
-export const STEPPED_IDLE_MS = 900_000;
+/** The third default in a row costs the duty of a validator: its credit is 96 then. */
+const VALIDATOR_MIN_CREDIT = 97;
 
 /** Who covers its use with green energy checks up to half as often again (consensus 4.3a). */
 const GREEN_WEIGHTS = { greenWeightPpm: 500_000, greenFromKwh: 1 } as const;
@@ -108,11 +91,11 @@ export interface GenesisValidator extends GenesisPeer {
 
 export interface GenesisOptions {
   readonly name: string;
-  /** Rules version; absent: the newest. */
-  readonly format?: Version | undefined;
-  /** The version whose default parameters the market gets; absent: `format`. */
-  readonly defaultsVersion?: Version | undefined;
   readonly mechanism: string;
+  /** The market gets these bare rules, and no founding settings. */
+  readonly paper?: Pick<PaperMarket, 'modules'> | undefined;
+  /** A demo, unlike a network to develop on, shows rewards and the weights of validators. */
+  readonly isShow?: boolean | undefined;
   readonly rate: number;
   readonly isStepped?: boolean | undefined;
   /** UTC ms at which chain time is `chainStartMs`. */
@@ -134,44 +117,38 @@ export interface GenesisOptions {
   readonly validators: readonly GenesisValidator[];
   readonly grid: PublicKey;
   readonly homes: readonly GenesisHome[];
-  /** Absent: `tree`. */
-  readonly stateLayout?: StateLayout | undefined;
   /** Where they are; absent: on lines that carry anything, or nowhere. */
   readonly layout?: Layout | undefined;
   /** Households get a grant for each delivery that they verify. */
   readonly paysVerifiers?: boolean | undefined;
-  /** Households countersign a checkpoint in every period, in place of their ballots. */
+  /** Households countersign a checkpoint in every period, instead of four times a day. */
   readonly countersigns?: boolean | undefined;
 }
 
+export type LocalGenesis = ReturnType<typeof makeGenesis>;
+
 /** The file as a JSON value. */
-export function makeGenesis(options: GenesisOptions): object {
+export function makeGenesis(options: GenesisOptions) {
   const { name, rate, wallStartMs, chainStartMs, centres, validators, homes, grid } = options;
-  const prices = { '--retail': options.retail, '--feed-in': options.feedIn };
-  const { format = NEWEST_VERSION } = options;
-  const hasGreenWeights = format >= CONSENSUS_RANGES.greenWeightPpm.broughtBy;
+  const { currency, isStepped = false, isShow } = options;
+  const priceDecimals = findSetupPriceDecimals(options);
+  const market = marketOf(options, priceDecimals);
+  const consensus = {
+    ...listDevConsensus({ isCrowd: isCrowd(validators.length), isStepped }),
+    ...(isShow && listShowConsensus(options)),
+  };
   return {
-    format,
-    ...(options.stateLayout === 'sheets' && { layout: 'sheets' }),
     name,
     demo: true,
     time: chainStartMs,
     clock: { wallStartMs, chainStartMs, rate },
-    money: { currency: options.currency, priceDecimals: priceDecimalsFor(prices) },
-    consensus: {
-      ...(isCrowd(validators.length) ? CROWD_CONSENSUS : DEMO_CONSENSUS),
-      ...(options.countersigns && {
-        checkpointMinutes: DEFAULT_PERIOD_MS[options.mechanism as Mechanism] / MINUTE_MS,
-      }),
-      ...(options.isStepped && { maxIdleMs: STEPPED_IDLE_MS }),
-      ...(hasTrait(options.mechanism, 'ranksByReputation') && hasGreenWeights && GREEN_WEIGHTS),
-    },
+    ...createChainSettings({ currency, priceDecimals, market, consensus }),
     centres: centres.map((c) => ({ name: c.name, publicKey: toHex(c.publicKey) })),
     validators: validators.map((v) => ({
       name: v.name,
       organisation: v.name,
       publicKey: toHex(v.publicKey),
-      ...(supports(format, 'hasHeralds') && v.beacon),
+      ...v.beacon,
       ...(v.creditOf && { creditOf: toHex(v.creditOf) }),
     })),
     grid: { publicKey: toHex(grid) },
@@ -179,8 +156,10 @@ export function makeGenesis(options: GenesisOptions): object {
     ...(hasTrait(options.mechanism, 'needsFeeder') && { feeder: feederOf(homes) }),
     ...(options.layout?.lines && { feeder: feederJson(options.layout.lines) }),
     accounts: homes.map((home, i) => accountOf(home, options, i)),
-    pools: { reward: '100', ...(options.paysVerifiers && { grants: GRANT_POOL }) },
-    markets: [marketOf(options)],
+    pools: {
+      ...(isShow && { reward: '100' }),
+      ...(options.paysVerifiers && { grants: GRANT_POOL }),
+    },
   };
 }
 
@@ -207,7 +186,7 @@ export const accountOf = (
   home: GenesisHome,
   { mechanism, layout }: Pick<GenesisOptions, 'mechanism' | 'layout'>,
   index: number,
-): object => ({
+) => ({
   publicKey: toHex(home.publicKey),
   role: 'prosumer',
   balance: String(balanceFor(home.connectionKw)),
@@ -245,36 +224,33 @@ function placeParams({ mechanism, layout, homes, feedIn }: GenesisOptions): obje
   return { edges, ...(lines && { maxOrders: homes.length + GUESTS }) };
 }
 
-function marketOf(options: GenesisOptions): object {
-  const { mechanism, retail, feedIn, minOrder, params, layout, paysVerifiers } = options;
-  // The Demo offsets of parameters 4.
-  const offsets = Object.fromEntries(
-    OFFSETS[mechanismOf(mechanism)].flatMap(({ name, demo, isIdle }) =>
-      isIdle === true ? [] : [[name, options.offsets?.[name] ?? demo]],
-    ),
-  );
-  const takesOrders = hasParam(mechanismOf(mechanism), 'minOrderWh');
-  const version = options.defaultsVersion ?? options.format ?? NEWEST_VERSION;
-  const modules = {
-    ...listSetupModules(mechanismOf(mechanism), version),
-    ...(layout?.lines && { security: true }),
-    ...(paysVerifiers && { points: true }),
-  };
-  return {
+/** What the demo's report tells about validators and confirmations has to happen within a day. */
+const listShowConsensus = ({ mechanism, countersigns }: GenesisOptions): object => ({
+  validatorMinCredit: VALIDATOR_MIN_CREDIT,
+  ...(countersigns && { checkpointMinutes: periodMsOf(mechanism) / MINUTE_MS }),
+  ...(hasTrait(mechanism, 'ranksByReputation') && GREEN_WEIGHTS),
+});
+
+function marketOf(options: GenesisOptions, priceDecimals: number): MarketJson {
+  const { retail, feedIn, minOrder, params, layout, paysVerifiers, paper } = options;
+  const mechanism = mechanismOf(options.mechanism);
+  const given = {
     id: MARKET_ID,
     mechanism,
     periodMs: periodMsOf(mechanism),
-    offsets,
-    ...(Object.keys(modules).length > 0 && { modules }),
+    offsets: { ...listEvenPhases(mechanism), ...options.offsets },
+    modules: {
+      ...paper?.modules,
+      ...(layout?.lines && { security: true }),
+      ...(paysVerifiers && { points: true }),
+    },
     params: {
-      ...(hasParam(mechanismOf(mechanism), 'retail') && { retail, feedIn }),
-      ...(takesOrders && minOrder !== undefined && { minOrder }),
-      // Elsewhere conduct counts by itself, or nobody promises anything.
-      ...(hasTrait(mechanism, 'paysByContract') && { creditOnly: true }),
-      ...listSetupParams(mechanismOf(mechanism), version),
+      ...(hasParam(mechanism, 'retail') && { retail, feedIn }),
+      ...(hasParam(mechanism, 'minOrderWh') && minOrder !== undefined && { minOrder }),
       ...placeParams(options),
       ...(paysVerifiers && { grants: { verification: VERIFICATION_GRANT } }),
       ...params,
     },
   };
+  return paper ? given : addSetupValues(given, { version: NEWEST_VERSION, priceDecimals });
 }

@@ -1,10 +1,9 @@
 // Where the homes of a local network are: on a feeder from a file, or in streets whose corners are
 // the auctioneers of a neighbourhood. Whether a file is a tree is decided as for genesis.
-import { printMinimal } from '../../../core/src/decimal.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { parseJson } from '../../../core/src/jsonText.js';
 import { MAX_FEEDER_FILE_BYTES } from '../../../core/src/limits.js';
-import { listBuses, parseFeederFile } from '../../../operator/src/grid/feederFile.js';
+import { feederJson, listBuses, parseFeederFile } from '../../../operator/src/grid/feederFile.js';
 import type { Fields } from '../../../state/src/genesis/fields.js';
 import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
 import { readText } from '../../../formats/src/files/read.js';
@@ -25,15 +24,6 @@ export interface Layout {
 const POWER_DECIMALS = 3;
 const MAX_PLANT_W = 10n ** 9n;
 const HOMES_AT_A_NODE = 3;
-
-/** As a genesis file has it. */
-export const feederJson = (lines: readonly FeederLine[]): object => ({
-  nodes: listBuses(lines),
-  lines: lines.map(({ capacityW, ...line }) => ({
-    ...line,
-    capacity: printMinimal(capacityW, POWER_DECIMALS),
-  })),
-});
 
 export const edgesOf = (lines: readonly FeederLine[]): Layout['edges'] =>
   lines.map(({ from, to }) => [from, to]);

@@ -3,14 +3,14 @@
 // refused.
 import { isDeepStrictEqual } from 'node:util';
 import { ProtocolError } from '../../../core/src/errors.js';
-import type { Version } from '../../../core/src/rules.js';
-import type { Layout as StateLayout } from '../../../core/src/sheets.js';
+import { findPaperMarket } from '../../../operator/src/genesis/papers.js';
 import { beaconJsonOf } from '../../../operator/src/keys/beaconClaim.js';
 import {
   CONNECTION_KW,
   type GenesisHome,
   type GenesisOptions,
   isCrowd,
+  type LocalGenesis,
   makeGenesis,
 } from './genesis.js';
 import { deriveSecrets, type HomeKeys, newHomes, newToken } from './keys.js';
@@ -31,10 +31,8 @@ export interface LocalOptions {
   readonly homes: number | undefined;
   /** Centre and standby are validators, too: two machines less. */
   readonly centresValidate?: boolean | undefined;
-  /** Rules version of the genesis file; absent: the newest. */
-  readonly rules?: Version | undefined;
-  /** Layout of the state in the genesis file; absent: `sheets` for a demo, otherwise `tree`. */
-  readonly stateLayout?: StateLayout | undefined;
+  /** The number of the paper whose bare rules the market has. */
+  readonly paper?: string | undefined;
   /** A feeder; absent: lines that carry anything, or the streets of a neighbourhood. */
   readonly layout?: Layout | undefined;
   /** Households get a grant for each delivery that they verify. */
@@ -64,7 +62,7 @@ export interface NewGenesis {
   readonly params?: object | undefined;
   readonly offsets?: GenesisOptions['offsets'];
   /** Changes the genesis file before it is read. */
-  readonly amend?: ((genesis: object) => object) | undefined;
+  readonly amend?: ((genesis: LocalGenesis) => object) | undefined;
   readonly wallStartMs: number;
   readonly chainStartMs: number;
   /** In place of the default of the market. A stepped clock ignores it and `wallStartMs`. */
@@ -77,9 +75,7 @@ export function findNetwork(dir: string, wanted: LocalOptions): Network | undefi
   if (found === undefined) return undefined;
   const { plan } = found;
   const validators = plan.nodes.filter(isValidator).length;
-  const { format: rules, layout = 'tree' } = found.genesis;
-  const has = { ...plan, validators, rules, layout };
-  const asked = { ...wanted, layout: wanted.stateLayout };
+  const has = { paper: 'none', ...plan, validators };
   const isStepped = wanted.rate === undefined ? wanted.isStepped : false;
   if (isStepped !== undefined && isStepped !== (plan.isStepped ?? false))
     throw new ProtocolError(
@@ -93,8 +89,8 @@ export function findNetwork(dir: string, wanted: LocalOptions): Network | undefi
       'CONFIG',
       `${dir} was created without --one-process: leave it out, or choose another directory`,
     );
-  for (const name of ['kind', 'market', 'rate', 'validators', 'homes', 'rules', 'layout'] as const)
-    if (asked[name] !== undefined && asked[name] !== has[name])
+  for (const name of ['kind', 'market', 'rate', 'validators', 'homes', 'paper'] as const)
+    if (wanted[name] !== undefined && wanted[name] !== has[name])
       throw new ProtocolError(
         'CONFIG',
         `${dir} was created with ${name} ${has[name]}: keep that setting, or choose another ` +
@@ -162,7 +158,11 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
   });
   const { layout = usualLayout(market, homes.length) } = wanted;
   return {
-    plan: { ...plan, ...(layout?.lines && { plantsW: layout.plantsW ?? {} }) },
+    plan: {
+      ...plan,
+      ...(wanted.paper !== undefined && { paper: wanted.paper }),
+      ...(layout?.lines && { plantsW: layout.plantsW ?? {} }),
+    },
     homes,
     drawSecret,
     genesisOf(nodes, grid) {
@@ -179,8 +179,8 @@ async function newNetwork(wanted: LocalOptions, fresh: NewGenesis): Promise<NewN
         isStepped,
         name: fresh.name ?? kind,
         mechanism: market,
-        format: wanted.rules,
-        stateLayout: wanted.stateLayout ?? (kind === 'demo' ? 'sheets' : 'tree'),
+        paper: wanted.paper === undefined ? undefined : findPaperMarket(wanted.paper),
+        isShow: kind === 'demo',
         paysVerifiers: wanted.paysVerifiers,
         countersigns: wanted.countersigns,
         layout,

@@ -32,6 +32,8 @@ export interface NetworkPlan {
   /** The clock is stepped, and `rate` is 1. */
   readonly isStepped?: boolean;
   readonly market: string;
+  /** The number of the paper whose bare rules the market has. */
+  readonly paper?: string;
   readonly homes: number;
   /** Every node takes it, so that a page can ask another one; made at the next start if missing. */
   readonly pageToken?: string;

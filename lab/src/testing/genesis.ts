@@ -7,13 +7,8 @@ import type { Secret } from '../../../client/src/agent/wallet.js';
 import { createSetupGenesis } from '../../../operator/src/genesis/setupMarket.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { GENERATED_START_MS } from '../demo/generate.js';
-import {
-  accountOf,
-  CONNECTION_KW,
-  feederOf,
-  periodMsOf,
-  STEPPED_IDLE_MS,
-} from '../network/genesis.js';
+import { STEPPED_BLOCKS } from '../network/differences.js';
+import { accountOf, CONNECTION_KW, feederOf, periodMsOf } from '../network/genesis.js';
 import { type HomeKeys, newHomes, newSecret } from '../network/keys.js';
 import { genesisHome } from '../network/local.js';
 import type { TestChainOptions } from './types.js';
@@ -70,7 +65,7 @@ export function createTestGenesis(options: TestChainOptions<string>): TestGenesi
       market: { mechanism, retail, feedIn },
       centre: toHex(centre.publicKey),
       grid: toHex(grid.publicKey),
-      consensus: { maxIdleMs: STEPPED_IDLE_MS },
+      consensus: STEPPED_BLOCKS,
     }),
     demo: true,
     time: startMs,

@@ -21,10 +21,13 @@ import { createTokensText } from '../../../node/src/query/tokens.js';
 import { writeKeyFile } from '../../../platform/src/keyfile.js';
 import { parseDay } from '../../../bills/src/sharing/calendar.js';
 import { readGenesis } from '../../../state/src/genesis/genesis.js';
+import type { FeederLine } from '../../../state/src/markets/reputation/tables.js';
 import type { Office } from '../../../community/src/register/office.js';
 import { makeFolder, writeText } from '../../../formats/src/files/write.js';
 import { type GenesisJson, writeGenesisJson } from '../../../operator/src/genesis/genesisFile.js';
+import { placeMarket, usesFeeder } from '../../../operator/src/genesis/newMarket.js';
 import { createSetupGenesis } from '../../../operator/src/genesis/setupMarket.js';
+import { feederJson, readFeederFile } from '../../../operator/src/grid/feederFile.js';
 import {
   ALL_HOSTS,
   findOwnHost,
@@ -54,6 +57,8 @@ export interface NewCommunity {
   /** The grid's prices, which every market but `sharing` needs. */
   readonly feedIn?: string | undefined;
   readonly retail?: string | undefined;
+  /** The path of a feeder file, which `reputation` and `neighbourhood` need. */
+  readonly feeder?: string | undefined;
   /** These three follow from the country by default. */
   readonly currency?: string | undefined;
   readonly language?: string | undefined;
@@ -135,6 +140,13 @@ function readPrices(given: NewCommunity, mechanism: Mechanism) {
   return { price, feedIn, retail };
 }
 
+function readFeeder({ feeder }: NewCommunity, mechanism: Mechanism): readonly FeederLine[] {
+  if (!usesFeeder(mechanism))
+    throw new ProtocolError('USAGE', '--feeder applies only to reputation and neighbourhood');
+  if (feeder !== undefined) return readFeederFile(feeder);
+  throw new ProtocolError('USAGE', `a ${mechanism} market needs the feeder: give --feeder FILE`);
+}
+
 function createKey() {
   const secret = new Uint8Array(randomBytes(32));
   return { kind: 'ed25519', secret, publicKey: publicKeyOf(secret) } as const;
@@ -149,7 +161,11 @@ function createGenesis(given: NewCommunity, keys: { centre: string; grid: string
     given.intervalMinutes ?? (isSharing ? answers.findIntervalMinutes(country) : undefined);
   const market = { mechanism, feedIn, retail, price, minutes };
   const [name, currency] = [answers.parseName(given.name), readCurrency(given)];
-  return createSetupGenesis({ name, currency, market, consensus: given.consensus, ...keys });
+  const json = createSetupGenesis({ name, currency, market, consensus: given.consensus, ...keys });
+  if (!usesFeeder(mechanism) && given.feeder === undefined) return json;
+  const lines = readFeeder(given, mechanism);
+  const markets = json.markets.map((one) => placeMarket(one, lines, ''));
+  return { ...json, markets, feeder: feederJson(lines) };
 }
 
 function createOptions({ ports, backups, ...given }: NewCommunity) {

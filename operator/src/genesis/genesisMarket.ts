@@ -2,7 +2,6 @@
 // (parameters 1 to 3). What each value means and whether it may stand there, readGenesis decides;
 // here a word only becomes the kind of JSON that its parameter has.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import {
   CHAIN_MECHANISMS,
   hasParam,
@@ -19,11 +18,21 @@ export type Settings = readonly (readonly [name: string, value: string])[];
 export interface MarketOptions {
   readonly feedIn?: string | undefined;
   readonly retail?: string | undefined;
-  readonly mechanism?: string;
+  readonly mechanism?: string | undefined;
   readonly periodMs?: string;
   readonly param?: Settings;
   readonly module?: Settings;
   readonly offset?: Settings;
+}
+
+/** A market as a genesis file has it. */
+export interface MarketJson {
+  readonly id: string;
+  readonly mechanism: Mechanism;
+  readonly periodMs?: number;
+  readonly offsets?: Readonly<Record<string, number>>;
+  readonly params: Readonly<Record<string, unknown>>;
+  readonly modules?: Readonly<Record<string, boolean>>;
 }
 
 /** For an option that can be given many times. Throws USAGE. */
@@ -53,8 +62,8 @@ function readPrices(mechanism: Mechanism, { feedIn, retail }: MarketOptions) {
   return isNeeded ? { feedIn, retail } : {};
 }
 
-/** The market as the file has it. Throws USAGE. */
-export function marketJson(id: string, o: MarketOptions): { readonly params: object } {
+/** The market with nothing but what the options name. Throws USAGE. */
+export function marketJson(id: string, o: MarketOptions): MarketJson {
   const mechanism = known('--mechanism', o.mechanism ?? 'call', CHAIN_MECHANISMS) as Mechanism;
   const offsets = OFFSETS[mechanism].map(({ name }) => name);
   const params: Record<string, unknown> = readPrices(mechanism, o);
@@ -67,48 +76,14 @@ export function marketJson(id: string, o: MarketOptions): { readonly params: obj
     known('--offset', name, offsets),
     integerIn(`--offset ${name}`, value),
   ]);
-  const json = {
+  return {
     id,
     mechanism,
     ...(o.periodMs !== undefined && { periodMs: integerIn('--period-ms', o.periodMs) }),
-    ...(given.length > 0 && { offsets: Object.fromEntries(given) as object }),
+    ...(given.length > 0 && { offsets: Object.fromEntries(given) }),
     params,
-    ...(modules.length > 0 && { modules: Object.fromEntries(modules) as object }),
+    ...(modules.length > 0 && { modules: Object.fromEntries(modules) }),
   };
-  return json;
-}
-
-/** Parameters that a new market gets where they differ from those of a file that omits them. */
-export const listNewMarketParams = (mechanism: string | undefined, version: number): object => ({
-  ...(mechanism === 'metered' && version >= MARKET_PARAMS.netting.broughtBy && { netting: false }),
-  ...(hasTrait(mechanism, 'hasBiddingRounds') &&
-    version >= MARKET_PARAMS.adaptiveRounds.broughtBy && { adaptiveRounds: true }),
-});
-
-/** Creates the JSON of a new market for a rules version. Throws USAGE and NOT_SUPPORTED. */
-export function createMarketJson(
-  id: string,
-  options: MarketOptions,
-  version: number,
-): { readonly params: object } {
-  refuseIgnoredPrice(options, version);
-  const json = marketJson(id, options);
-  return {
-    ...json,
-    params: { ...listNewMarketParams(options.mechanism, version), ...json.params },
-  };
-}
-
-/** Throws NOT_SUPPORTED if that version of the rules would ignore `price` because of `tariffs`. */
-function refuseIgnoredPrice({ param = [] }: MarketOptions, version: number): void {
-  const { broughtBy } = MARKET_PARAMS.fixedPrice;
-  const isGiven = (wanted: string): boolean => param.some(([name]) => name === wanted);
-  if (version >= broughtBy || !isGiven('price') || !isGiven('tariffs')) return;
-  throw new ProtocolError(
-    'NOT_SUPPORTED',
-    `price: rules version ${version} does not support a fixed price together with tariffs; ` +
-      `that needs version ${broughtBy}. Leave out price to use the midpoint of each tariff band`,
-  );
 }
 
 const namesOf = (module: boolean): readonly string[] =>
@@ -146,6 +121,7 @@ function paramJson(name: string, value: string): unknown {
     case 'names':
       return value.split(',');
     case 'edges':
+      if (value === 'none') return [];
       if (value.split(',').some((edge) => edge.split(':').length !== 2))
         throw new ProtocolError(
           'USAGE',

@@ -1,18 +1,24 @@
 // A genesis file is written only where a node would take it. That includes proofs of beacon keys,
 // whose curve the commands that only read such a file need not load.
 import { isOwnBeaconKey } from '../../../core/src/beaconKey.js';
-import { readGenesis } from '../../../state/src/genesis/genesis.js';
+import {
+  type Genesis,
+  type GenesisOptions,
+  readGenesis,
+} from '../../../state/src/genesis/genesis.js';
 import { type GenesisJson, listOf, writeGenesisJson } from './genesisFile.js';
 
-/**
- * Writes the file where a node would take it: validators alone may be still to come. Letters have
- * one spelling, whatever a keyboard sends.
- */
-export function writeSound(file: string, given: GenesisJson, isNew: boolean): void {
-  const json = JSON.parse(JSON.stringify(given).normalize('NFC')) as GenesisJson;
+/** Reads a file whose validators may be still to come. Throws as `readGenesis`. */
+export function readBegun(json: GenesisJson, options?: GenesisOptions): Genesis {
   const isBegun = listOf(json, 'validators').length === 0;
   const standIn = [{ name: 'x', organisation: 'x', publicKey: STAND_IN_KEY }];
-  readGenesis(isBegun ? { ...json, validators: standIn } : json, { ownsBeaconKey: isOwnBeaconKey });
+  return readGenesis(isBegun ? { ...json, validators: standIn } : json, options);
+}
+
+/** Writes the file where a node would take it. Letters have one spelling, whatever was typed. */
+export function writeSound(file: string, given: GenesisJson, isNew: boolean): void {
+  const json = JSON.parse(JSON.stringify(given).normalize('NFC')) as GenesisJson;
+  readBegun(json, { ownsBeaconKey: isOwnBeaconKey });
   writeGenesisJson(file, json, isNew);
 }
 /** A proper public key that nobody has use for: that of the seed 01 x 32. */

@@ -1,5 +1,6 @@
 // Builds the proposals for new market parameters, a new market, or the end of one, from a delivery
 // period on (consensus 8.5).
+import { isDeepStrictEqual } from 'node:util';
 import { largest, NO_ENERGY, type PeriodIndex } from '../../../core/src/amount.js';
 import { checkMarket } from '../../../core/src/checkMarket.js';
 import { printMinimal } from '../../../core/src/decimal.js';
@@ -29,12 +30,9 @@ import { hasKind, needKind } from '../connection/rulesOfChain.js';
 import { isDated } from '../../../formats/src/table/stamp.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
-import {
-  type Settings,
-  createMarketJson,
-  marketJson,
-  type MarketOptions,
-} from '../genesis/genesisMarket.js';
+import { type Settings, marketJson, type MarketOptions } from '../genesis/genesisMarket.js';
+import { createMarketJson, placeMarket } from '../genesis/newMarket.js';
+import { addZone, type ZoneOptions } from '../genesis/zone.js';
 import { type Actor, chainNow, type NewTx } from '../signing/submit.js';
 import { timeText } from './changeList.js';
 import { choosePrice, MIDDLE } from './neighbourPrice.js';
@@ -46,7 +44,7 @@ const VOTING_MS = 3n * CHAIN_DAY_MS;
 /** The time that a proposal may take to reach a block, including a question at the terminal. */
 const SENDING_MS = 600_000n;
 
-export interface TermsOptions extends MarketOptions {
+export interface TermsOptions extends MarketOptions, ZoneOptions {
   readonly from?: string | undefined;
 }
 
@@ -65,6 +63,7 @@ export async function createTerms(actor: Actor, id: string, options: TermsOption
   });
   const body = { market: id, period, config };
   // The rules say no with a code alone; here is the text that says which parameter it is.
+  if (before !== undefined) checkGraph(actor, configOf(before), config);
   if (before !== undefined) await checkMaxOrders(actor, configOf(before), config);
   checkMarket(config);
   const about = aboutOf(actor, { before, config, period });
@@ -85,6 +84,19 @@ function checkParamsSupported({ parameters }: Actor, { param = [] }: TermsOption
           version: parameters.version,
         }),
       );
+}
+
+function checkGraph({ parameters }: Actor, before: MarketConfig, after: MarketConfig): void {
+  if (isDeepStrictEqual(before.params.edges, after.params.edges)) return;
+  if (before.params.edges.length > 0)
+    throw new ProtocolError(
+      'NOT_SUPPORTED',
+      `the trading graph of market ${before.id} cannot change: propose a new market instead`,
+    );
+  const { version } = parameters;
+  if (supports(Number(version), 'addsFirstFeeder')) return;
+  const values = { name: 'edges', needed: findFirstVersion('addsFirstFeeder'), version };
+  throw new ExplainedError('NOT_SUPPORTED', explain('errors.votes.paramNeedsUpgrade', values));
 }
 
 async function fetchGrid({ client }: Actor, market: MarketConfig): Promise<Grid | undefined> {
@@ -196,7 +208,11 @@ function newestOf(market: Listed | undefined): Newest | undefined {
 const readAs = ({ parameters, scale }: Actor, json: object): MarketConfig => {
   const version = Number(parameters.version);
   const rules = new FormatRules(isVersion(version) ? version : NEWEST_VERSION);
-  return readMarket(json, '', { rules, priceDecimals: scale.price });
+  return readMarket(json, '', {
+    rules,
+    priceDecimals: scale.price,
+    layout: parameters.layout ?? 'tree',
+  });
 };
 
 function opened(actor: Actor, id: string, options: TermsOptions): MarketConfig {
@@ -213,8 +229,11 @@ function opened(actor: Actor, id: string, options: TermsOptions): MarketConfig {
       `a running chain needs rules version 6 to open a ${options.mechanism} market: see busbar ` +
         'upgrade --help',
     );
-  const version = Number(actor.parameters.version);
-  return readAs(actor, createMarketJson(id, options, version));
+  const chain = { version: Number(actor.parameters.version), priceDecimals: actor.scale.price };
+  const market = createMarketJson(id, options, chain);
+  // No method shows a feeder that no market uses, so the chain itself refuses a missing one.
+  const needsFeeder = hasTrait(market.mechanism, 'needsFeeder');
+  return readAs(actor, needsFeeder ? market : placeMarket(market, [], ''));
 }
 
 /** The market with the given parameters in place of its own. */
@@ -230,7 +249,7 @@ function changed(actor: Actor, view: MarketView, options: TermsOptions): MarketC
     ...(options.feedIn === undefined ? [] : [['feedIn', options.feedIn] as const]),
     ...(options.retail === undefined ? [] : [['retail', options.retail] as const]),
   ];
-  const given = [...(options.param ?? []), ...prices];
+  const given = [...addZone(options, own.params), ...prices];
   if (given.length === 0) throw new ExplainedError('USAGE', explain('errors.votes.nothingGiven'));
   const { mechanism } = own;
   if (hasTrait(mechanism, 'publishesBooks'))

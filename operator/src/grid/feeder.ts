@@ -30,8 +30,8 @@ async function gridNodes(actor: Actor): Promise<ReadonlySet<string>> {
   return new Set([...edges, ...lines].flatMap(({ from, to }) => [from, to]));
 }
 
-/** The chain accepts any name of a bus, so a mistyped one can only earn a warning. */
+/** The chain accepts any name of a bus, so a missing or mistyped one can only earn a warning. */
 export async function isUnknownBus(actor: Actor, node: string): Promise<boolean> {
-  const nodes = node === '' ? undefined : await gridNodes(actor);
-  return nodes !== undefined && nodes.size > 0 && !nodes.has(node);
+  const nodes = await gridNodes(actor);
+  return nodes.size > 0 && !nodes.has(node);
 }

@@ -3,6 +3,7 @@
 // `busbar grid run`, the demo and the simulations run the same code. It stores nothing: what is due
 // follows from the chain, and the same state gives the same transaction after a restart.
 import type { Money, PeriodIndex, Price, WattHour } from '../../../core/src/amount.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_CONTRACTS_PER_TX } from '../../../core/src/limits.js';
 import { type MarketConfig, pricedAt } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
@@ -39,6 +40,12 @@ const CHECKS_PER_PERIOD = 60;
 /** The first checks of a delivery are left out: its flows have yet to be measured. */
 const UNMEASURED_CHECKS = 5;
 
+/** A chain may have no feeder, or get one for later periods (consensus 8.5s). */
+function ignoreMissingFeeder(error: unknown): undefined {
+  if (error instanceof ProtocolError && error.code === 'WRONG_MECHANISM') return undefined;
+  throw error;
+}
+
 export class GridProgram {
   readonly #options: GridProgramOptions;
   readonly #followers = new Followers();
@@ -49,7 +56,6 @@ export class GridProgram {
   #checked = -1;
   /** The newest curtailment, and how much of its period had been curtailed before it. */
   #cut: { readonly after: string; readonly parcel: Parcel } | undefined;
-  #hasFeeder: boolean | undefined;
 
   constructor(options: GridProgramOptions) {
     this.#options = options;
@@ -125,11 +131,15 @@ export class GridProgram {
     if (!hasTrait(market.mechanism, 'needsFeeder') || !market.params.security) return;
     const check = Math.floor((nowMs * CHECKS_PER_PERIOD) / Number(market.periodMs));
     if (check === this.#checked || check % CHECKS_PER_PERIOD < UNMEASURED_CHECKS) return;
-    this.#hasFeeder ??= (await publishedBy({ client: node }, market.id)).lines.length > 0;
-    if (!this.#hasFeeder) return;
     const period = (BigInt(Math.floor(nowMs)) / market.periodMs) as PeriodIndex;
     const asked = { market: market.id, period: String(period) };
-    const pages = await pagesOf((more) => node.call('market_lines', { ...asked, ...more }));
+    const pages = await pagesOf((more) => node.call('market_lines', { ...asked, ...more })).catch(
+      ignoreMissingFeeder,
+    );
+    if (pages === undefined) {
+      this.#checked = check;
+      return;
+    }
     const lines = pages.flatMap((page) => page.lines);
     const [startMs, endMs] = this.#span(period);
     const power = flows?.measure(startMs, nowMs) ?? flows?.forecast(startMs, endMs);

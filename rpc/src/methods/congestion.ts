@@ -182,7 +182,7 @@ const flowsOf = (grid: Grid, trades: readonly GridTrade[]): Flows =>
 
 function linesView(view: NodeView, query: z.output<typeof question>) {
   const market = knownMarket(view, query.market, query.period);
-  const grid = checkedGrid(view.chain, market);
+  const grid = checkedGrid(view.chain, market, query.period);
   if (grid === undefined)
     throw new ProtocolError(
       'WRONG_MECHANISM',

@@ -45,15 +45,15 @@ export function showSubsidies({ world, market, key }: At) {
 }
 
 /** The highest loss fee of any pair. A fee for each seller would reveal where it is. */
-export function showLossFee({ leaves, market }: At): { readonly maxLossFee?: bigint } {
-  const grid = checkedGrid(leaves.chain, market);
+export function showLossFee({ leaves, market, key }: At): { readonly maxLossFee?: bigint } {
+  const grid = checkedGrid(leaves.chain, market, key.period);
   if (grid === undefined || market.params.branchLossPpm === 0n) return {};
   return { maxLossFee: computeLoss(measureLongestPath(grid), market.params).fee };
 }
 
 /** By the newest board. A quote lists a branch if it is on the side of it that adds to the flow. */
 export function createQuotePricer({ world, leaves, market, key }: At) {
-  const grid = checkedGrid(leaves.chain, market);
+  const grid = checkedGrid(leaves.chain, market, key.period);
   const board = world.entries(BIDDINGS, periodGroup(key)).at(-1)?.value;
   const priced = (board?.fees ?? []).flatMap((fee, line) => (fee > 0n ? [{ line, fee }] : []));
   const listCongested = ({ node, side }: QuoteEntry['quote']): z.output<typeof lineFee>[] => {

@@ -30,6 +30,7 @@ function textOf(market: MarketConfig, name: ParamName, priceDecimals: number): s
   const value = market.params[name];
   if (name === 'tariffs')
     return market.params.tariffs.map((band) => bandText(band, priceDecimals)).join(', ');
+  if (name === 'edges') return market.params.edges.map(({ from, to }) => `${from}:${to}`).join();
   if (typeof value !== 'bigint') return String(value);
   return printMinimal(value, decimalsOf(MARKET_PARAMS[name] as Param, priceDecimals) ?? 0);
 }
@@ -60,7 +61,7 @@ export const differencesOf = (
   priceDecimals: number,
 ): readonly string[] =>
   listDifferences(before, after, priceDecimals).map(({ name, before: was, after: is }) => {
-    const empty = name === MARKET_PARAMS.tariffs.file ? 'none' : '';
+    const empty = name === 'tariffs' || name === 'edges' ? 'none' : '';
     return `${name} ${was || empty} -> ${is || empty}`;
   });
 

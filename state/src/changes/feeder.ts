@@ -1,41 +1,51 @@
 // feeder: the validators describe the community's feeder, so that a `reputation` market can be
-// opened on a running chain (consensus 8.5k).
-import type { ErrorCode } from '../../../core/src/errors.js';
-import { BASE_FLOW_BYTES, GRID_DATA_REST_BYTES, MAX_CAPACITY_W } from '../../../core/src/limits.js';
+// opened on a running chain, or one that runs without a feeder gets one (consensus 8.5k, 8.5s).
+import { largest, NO_ENERGY } from '../../../core/src/amount.js';
+import { findEarliestStartMs } from '../../../core/src/leastNotice.js';
+import { MAX_CAPACITY_W } from '../../../core/src/limits.js';
 import type { MarketConfig } from '../../../core/src/markets.js';
-import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { supports } from '../../../core/src/rules.js';
-import { gridOf } from '../../../market/src/grid/tree.js';
+import { type Grid, gridOf } from '../../../market/src/grid/tree.js';
+import { computeMostOrders } from '../genesis/edges.js';
 import { looksAtLines } from '../markets/reputation/network.js';
-import { FEEDER, type FeederLine } from '../markets/reputation/tables.js';
-import type { CheckContext } from '../tx/context.js';
+import { FEEDER, FEEDER_START, type FeederLine } from '../markets/reputation/tables.js';
+import { readLeastNotice } from './leastNotice.js';
+import { firstFreeMs } from './markets.js';
 import type { ChangeRule } from './rule.js';
 
 function isTree(lines: readonly FeederLine[]): boolean {
   const isSound = ({ id, from, to, capacityW }: FeederLine): boolean =>
     id !== '' && from !== '' && to !== '' && capacityW <= MAX_CAPACITY_W;
   if (lines.length === 0 || !lines.every(isSound)) return false;
-  return typeof gridOf(lines.map((line) => ({ ...line, capacityWh: 0n as never }))) !== 'string';
+  return typeof createGrid(lines) !== 'string';
 }
+
+const createGrid = (lines: readonly FeederLine[]): Grid | string =>
+  gridOf(lines.map((line) => ({ ...line, capacityWh: NO_ENERGY })));
 
 export const feeder: ChangeRule<'feeder'> = {
   checkProposal: (_, { body }) => (isTree(body.lines) ? undefined : 'PARAM_RANGE'),
-  // Quotes, contracts and base flows name branches and buses for as long as they are stored.
-  check: ({ chain }) => (chain.markets.some(looksAtLines) ? 'NOT_SUPPORTED' : undefined),
-  carryOut: ({ world }, { lines }) => world.set(FEEDER, '', { lines }),
+  check({ chain, world }, { lines }) {
+    if (!chain.markets.some(looksAtLines)) return undefined;
+    // Quotes, contracts and base flows name branches and buses for as long as they are stored.
+    if (!supports(chain.version, 'addsFirstFeeder') || world.get(FEEDER, '') !== undefined)
+      return 'NOT_SUPPORTED';
+    const grid = createGrid(lines);
+    if (typeof grid === 'string') return 'PARAM_RANGE';
+    const markets = [...chain.markets, ...chain.terms.map(({ market }) => market)];
+    const isTooLarge = (market: MarketConfig): boolean =>
+      market.params.maxOrders > computeMostOrders(market, grid);
+    return markets.some(isTooLarge) ? 'PARAM_RANGE' : undefined;
+  },
+  carryOut(context, { lines }) {
+    const { chain, world, timeMs } = context;
+    world.set(FEEDER, '', { lines });
+    const users = chain.markets.filter(looksAtLines);
+    if (users.length === 0) return;
+    // Open bids name no bus, and households need the notice to name theirs.
+    const fromMs = users
+      .map((market) => firstFreeMs(chain.markets, market, timeMs))
+      .reduce(largest, findEarliestStartMs(readLeastNotice(context), timeMs));
+    world.set(FEEDER_START, '', { fromMs });
+  },
 };
-
-/** Why a new market cannot have the feeder that it needs. */
-export function checkFeederFor(
-  { chain, world }: CheckContext,
-  market: MarketConfig,
-): ErrorCode | undefined {
-  if (!looksAtLines(market)) return undefined;
-  if (!hasTrait(market.mechanism, 'needsFeeder') || !supports(chain.version, 'feeder'))
-    return 'NOT_SUPPORTED';
-  const lines = world.get(FEEDER, '')?.lines.length ?? 0;
-  // The feeder cannot be added afterwards, so the market would never check a branch.
-  if (lines === 0 && market.params.security) return 'NOT_FOUND';
-  const fits = lines * BASE_FLOW_BYTES + GRID_DATA_REST_BYTES <= chain.consensus.maxTxBytes;
-  return fits ? undefined : 'PARAM_RANGE';
-}

@@ -7,6 +7,8 @@ import { checkBeside, checkMarket } from '../../../core/src/checkMarket.js';
 import { encode, tryDecode } from '../../../core/src/codec/codec.js';
 import { type ErrorCode, ProtocolError } from '../../../core/src/errors.js';
 import {
+  BASE_FLOW_BYTES,
+  GRID_DATA_REST_BYTES,
   MAX_LEAF_BYTES,
   MAX_LISTING_PERIODS,
   MAX_MARKET_TERMS,
@@ -36,7 +38,8 @@ import { computeMostOrders, isAuctionSound } from '../genesis/edges.js';
 import { ACCOUNTS, CLOSED, ENROLLED, MARKETS, type Meter, METERS, PERIODS } from '../schema.js';
 import { type CheckContext, enrolledFromMs } from '../tx/context.js';
 import { connectionFits } from '../tx/locks.js';
-import { checkFeederFor } from './feeder.js';
+import { looksAtLines } from '../markets/reputation/network.js';
+import { FEEDER } from '../markets/reputation/tables.js';
 import { canCostMoney } from '../../../core/src/leastNotice.js';
 import { lacksNotice } from './leastNotice.js';
 import { callOff } from './rivals.js';
@@ -134,6 +137,28 @@ const carriesOrders = ({ chain }: CheckContext, market: MarketConfig): boolean =
   hasParam(market.mechanism, 'maxOrders') &&
   market.params.maxOrders <= computeMostOrders(market, chain.grids.get(market.id));
 
+/** Why a new market cannot have the feeder that it needs. */
+function checkFeederFor(
+  { chain, world }: CheckContext,
+  market: MarketConfig,
+): ErrorCode | undefined {
+  if (!looksAtLines(market)) return undefined;
+  if (!hasTrait(market.mechanism, 'needsFeeder') || !supports(chain.version, 'feeder'))
+    return 'NOT_SUPPORTED';
+  const lines = world.get(FEEDER, '')?.lines.length ?? 0;
+  // The market would claim to check branches, and check none.
+  if (lines === 0 && market.params.security) return 'NOT_FOUND';
+  const fits = lines * BASE_FLOW_BYTES + GRID_DATA_REST_BYTES <= chain.consensus.maxTxBytes;
+  return fits ? undefined : 'PARAM_RANGE';
+}
+
+/** Whether the new parameters give a market its first trading graph (consensus 8.5s). */
+const addsGraph = ({ chain }: CheckContext, before: MarketConfig, after: MarketConfig): boolean =>
+  supports(chain.version, 'addsFirstFeeder') &&
+  hasParam(before.mechanism, 'edges') &&
+  before.params.edges.length === 0 &&
+  after.params.edges.length > 0;
+
 export const terms: ChangeRule<'terms'> = {
   check(context, { market: id, period, config }) {
     const { chain, timeMs } = context;
@@ -151,10 +176,13 @@ export const terms: ChangeRule<'terms'> = {
       if (fromMs <= timeMs || isFar(fromMs, timeMs)) return 'WRONG_PERIOD';
       return refuseRoom(context, termsFrom(period, config));
     }
-    if (!equalBytes(fixedPart(before, chain.version), fixedPart(config, chain.version)))
+    const isFirstGraph = addsGraph(context, before, config);
+    const rest = isFirstGraph ? { ...config, params: { ...config.params, edges: [] } } : config;
+    if (!equalBytes(fixedPart(before, chain.version), fixedPart(rest, chain.version)))
       return 'NOT_SUPPORTED';
-    if (config.params.maxOrders !== before.params.maxOrders && !carriesOrders(context, config))
-      return 'PARAM_RANGE';
+    if (isFirstGraph && !isAuctionSound(config.params)) return 'PARAM_RANGE';
+    const isMoreWork = isFirstGraph || config.params.maxOrders !== before.params.maxOrders;
+    if (isMoreWork && !carriesOrders(context, config)) return 'PARAM_RANGE';
     const optional = ['residualSharing', 'bondByBid', 'minPenaltyPpm', 'poolCounterparty'] as const;
     for (const name of optional)
       if (config.params[name] && !hasParam(config.mechanism, name)) return 'PARAM_RANGE';

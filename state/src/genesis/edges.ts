@@ -34,6 +34,9 @@ export function readEdges(f: Fields, name: string): readonly TradingEdge[] {
 /** Every request may travel to the root: a long graph takes fewer of them. */
 const mostOrders = (height: number): number => Math.floor(MAX_AUCTION_WORK / Math.max(height, 2));
 
+export const computeGraphOrders = (edges: readonly TradingEdge[]): number =>
+  mostOrders(auctionGraph(edges)?.tree.height ?? 0);
+
 /** The same of a market that no file has: one that opens while the chain runs. */
 export function isAuctionSound({ edges, maxOrders }: MarketParams): boolean {
   if (edges.length === 0) return true;
@@ -77,6 +80,6 @@ export function checkLinesWork(
 /** The largest `maxOrders` that a genesis file could give the market on this feeder. */
 export function computeMostOrders(market: MarketConfig, grid: Grid | undefined): number {
   const { edges } = market.params;
-  const ofGraph = edges.length === 0 ? [] : [mostOrders(auctionGraph(edges)?.tree.height ?? 0)];
+  const ofGraph = edges.length === 0 ? [] : [computeGraphOrders(edges)];
   return Math.min(MAX_ORDERS_PER_MARKET, computeMostChecked(market, grid), ...ofGraph);
 }

@@ -70,7 +70,7 @@ export function shareResidual(
 ): Residual {
   if (!step.market.params.residualSharing) return NO_RESIDUAL;
   const rules = findShareRules(step);
-  const grid = network.checkedGrid(step.chain, step.market);
+  const grid = network.checkedGrid(step.chain, step.market, step.due.period);
   const members = homes.map((home) => describeHome(step, home, grid));
   const proposed = share(members, rules).pairs;
   const pairs = grid ? fitToFeeder(step, grid, { homes, delivered, proposed }) : proposed;

@@ -22,6 +22,7 @@ import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
 import type { BodyOf } from '../../../core/src/tx.js';
 import { periodTimes, firstPeriodFrom, tradingPeriod } from '../boundary/timing.js';
 import { type Chain, isClosing, marketOf } from '../chain.js';
+import { hasBus } from '../markets/reputation/network.js';
 import { type ChainAt, checkEnrolmentRoom, recordEnrolment } from '../meters/enrolments.js';
 import { forgetImports } from '../meters/peaks.js';
 import { MAX_REGISTER_WH } from '../meters/registers.js';
@@ -258,6 +259,19 @@ function findFirstPeriod(context: CheckContext, meter: Meter, next: MarketConfig
   return firstPeriodFrom(next, firstPeriodFrom(old, earliestMs) * old.periodMs);
 }
 
+/** A household that its market cannot place names its bus, and stays there (consensus 8.5s). */
+function nameFirstBus(
+  { chain, world }: CheckContext,
+  { participant }: Meter,
+  { next: market, bus }: { readonly next: MarketConfig; readonly bus: string },
+): ReturnType<TxRule<'enrol'>> {
+  const account = world.get(ACCOUNTS, participant) as Account;
+  if (!supports(chain.version, 'addsFirstFeeder') || bus === account.node) return 'METER_BOUND';
+  if (hasBus(chain, market, account.node)) return 'METER_BOUND';
+  if (!hasBus(chain, market, bus)) return 'NO_NODE';
+  return () => world.set(ACCOUNTS, participant, { ...account, node: bus });
+}
+
 export const enrol: TxRule<'enrol'> = (context, { body }) => {
   const { chain, world, timeMs } = context;
   const meter = meterOf(world, context.sender);
@@ -267,7 +281,7 @@ export const enrol: TxRule<'enrol'> = (context, { body }) => {
   if (next === undefined || !takesHomes(chain, next.id, timeMs + MOST_AHEAD_MS))
     return 'UNKNOWN_MARKET';
   if (takesNoMeters(chain, next.id)) return 'WRONG_MECHANISM';
-  if (meter.market === body.market) return 'METER_BOUND';
+  if (meter.market === body.market) return nameFirstBus(context, meter, { next, bus: body.node });
   const freeMs = movesAt(context, meter);
   if (isMoving(context, meter) || isBound(context, meter, freeMs)) return 'OPEN_CONTRACTS';
   const refusal = checkEnrolmentRoom(context, meter.id);

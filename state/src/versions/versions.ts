@@ -9,6 +9,7 @@ import { listTradingMarkets, firstOpenedAfter } from '../boundary/timing.js';
 import type { Chain, Upgraded } from '../chain.js';
 import { MARKET_TERMS } from '../changes/tables.js';
 import { addGrids } from '../markets/reputation/network.js';
+import { FEEDER_START } from '../markets/reputation/tables.js';
 import type { World } from '../world.js';
 import { UPGRADES } from './tables.js';
 
@@ -65,7 +66,9 @@ export function termsIn(world: Pick<World, 'get'>, chain: Chain): Chain {
  * no home from the same block on, and no two changes of one market miss each other.
  */
 export const chainAfter = (world: World, chain: Chain): Chain =>
-  world.changed(MARKET_TERMS).length > 0 ? addGrids(world, termsIn(world, chain)) : chain;
+  world.changed(MARKET_TERMS).length > 0 || world.changed(FEEDER_START).length > 0
+    ? addGrids(world, termsIn(world, chain))
+    : chain;
 
 /** The chain with the rules that a state tells of; undefined: this program does not know them. */
 export function chainIn(world: Pick<World, 'get'>, chain: Chain): Chain | undefined {

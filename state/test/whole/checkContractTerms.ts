@@ -62,7 +62,7 @@ export class ContractTermsCheck implements Check {
     for (const { key, value } of world.entries(CONTRACTS)) {
       if (!this.#isNew(key.id)) continue;
       const market = present(marketOf(chain, key.market, key.period), 'a contract has a market');
-      const grid = checkedGrid(chain, market);
+      const grid = checkedGrid(chain, market, key.period);
       const branches = grid === undefined ? 0 : usesOf(grid, onGrid(grid, value)).length;
       const expectedPpm = least(PPM, BigInt(branches) * market.params.branchLossPpm);
       const { lossPpm = 0n, fee = 0n } = world.get(LOSSES, key) ?? {};

@@ -18,8 +18,10 @@ import { BATCH_TABLES, type BatchKey } from '../../src/boundary/tables.js';
 import { marketOf } from '../../src/chain.js';
 import { ELECTION } from '../../src/election/tables.js';
 import { isParked } from '../../src/parking/hold.js';
+import { ACCOUNTS, METERS } from '../../src/schema.js';
 import type { Table } from '../../src/table.js';
 import { takesTies } from '../../src/ties/ends.js';
+import { enrolledFromMs } from '../../src/tx/context.js';
 import type { Check, Observed } from './observed.js';
 
 /** Each mechanism permits only one value of these. */
@@ -49,6 +51,7 @@ const REQUIRED: readonly string[] = [
   ...['confirmed period', 'tally with book', 'tally with pool', 'tally with withheld'],
   ...BATCH_TABLES.flatMap(({ name }) => [`${name} between blocks`, `${name} while parked`]),
   'vote on maxOrders',
+  ...['first feeder', 'first graph', 'first bus'],
   'mandate ended by a new key',
   'corrected bill',
   ...['intervals squared', 'gap correction of estimates', 'gap correction without estimates'],
@@ -87,6 +90,17 @@ export class Coverage implements Check {
     const hasNewLimit = ({ market: { id, params } }: MarketTerms): boolean =>
       marketOf(chain, id)?.params.maxOrders !== params.maxOrders;
     if (chain.terms.some(hasNewLimit)) this.counts.set('vote on maxOrders', 1);
+    if (chain.feederFromMs !== undefined && chain.feederFromMs < built.block.head.time)
+      this.counts.set('first feeder', 1);
+    const hadNoGraph = ({ market: { id, params } }: MarketTerms): boolean =>
+      params.edges.length < (marketOf(chain, id)?.params.edges.length ?? 0);
+    if (chain.terms.some(hadNoGraph)) this.counts.set('first graph', 1);
+    // Only an `enrol` that names a first bus can be accepted without a move.
+    for (const tx of built.txs.filter((one) => one.kind === 'enrol')) {
+      const meterId = world.get(ACCOUNTS, tx.sender)?.partner;
+      const meter = meterId && world.get(METERS, meterId);
+      if (meter && enrolledFromMs(chain, meter) < built.block.head.time) this.count('first bus');
+    }
     const upgrade = chain.upgrades.at(-1);
     if (upgrade?.height === built.block.head.height) this.count(`upgrade from ${upgrade.from}`);
     for (const { lines } of receipts) {

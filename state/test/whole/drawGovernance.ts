@@ -3,7 +3,12 @@ import { BEACON_KEY_BYTES, BEACON_SIGNATURE_BYTES } from '../../../core/src/beac
 import { equalBytes } from '../../../core/src/bytes.js';
 import { findEarliestStartMs } from '../../../core/src/leastNotice.js';
 import { UPGRADE_NOTICE_BLOCKS } from '../../../core/src/limits.js';
-import { CHAIN_MECHANISMS, usesParam, PARAM_NAMES } from '../../../core/src/markets.js';
+import {
+  CHAIN_MECHANISMS,
+  usesParam,
+  PARAM_NAMES,
+  type ParamName,
+} from '../../../core/src/markets.js';
 import { supports } from '../../../core/src/rules.js';
 import type { TxKind } from '../../../core/src/tx.js';
 import { readLeastNotice } from '../../src/changes/leastNotice.js';
@@ -36,6 +41,9 @@ const drawOptionalBeaconKey = (scene: Scene) =>
 
 const isFeederFree = ({ chain }: Scene): boolean => !chain.markets.some(looksAtLines);
 
+const awaitsFirstFeeder = ({ chain }: Scene): boolean =>
+  supports(chain.version, 'addsFirstFeeder') && chain.grids.size === 0;
+
 function drawNewMarket(scene: Scene): Body<'terms'> {
   const { random, memory } = scene;
   const style = { ...memory.setup.style, version: scene.chain.version };
@@ -65,7 +73,16 @@ function drawNewParameters(scene: Scene): readonly Body<'terms'>[] {
       usesParam(before.config, name) &&
       isDrawn(memory.setup.style, name, chain.version),
   );
-  const drawn = varyMarket(memory.setup.style, before, random.some(names, 0.2));
+  // Only the first graph of a market is accepted.
+  const addsGraph =
+    supports(chain.version, 'addsFirstFeeder') &&
+    usesParam(before.config, 'edges') &&
+    (before.config.params.edges.length === 0 || random.chance(0.05));
+  const changed: readonly ParamName[] = [
+    ...random.some(names, 0.2),
+    ...(addsGraph ? (['edges'] as const) : []),
+  ];
+  const drawn = varyMarket(memory.setup.style, before, changed);
   const { config } = drawn;
   memory.markets.set(config.id, drawn);
   const freeMs = firstFreeMs(chain.markets, config, timeMs);
@@ -265,7 +282,8 @@ export const GOVERNANCE_GENERATORS = {
   feeder: {
     rate: 0.1,
     draw(scene) {
-      if (!scene.random.chance(isFeederFree(scene) ? 0.5 : 0.05)) return [];
+      if (!scene.random.chance(isFeederFree(scene) || awaitsFirstFeeder(scene) ? 0.5 : 0.05))
+        return [];
       const branches = drawBranches({ ...scene.memory.setup.style, random: scene.random });
       const lines = scene.random.chance(0.9) ? branches : [...branches, ...branches];
       return [[pickProposer(scene), { market, lines }]];

@@ -1,6 +1,7 @@
 // Generators for the life of a meter: readings in time, late and after gaps, rollovers, exchanges,
 // corrections, moves between markets, and the end of a binding.
 import { type ChainMs, largest, least, type PeriodIndex } from '../../../core/src/amount.js';
+import { supports } from '../../../core/src/rules.js';
 import { compareBytes, keyText } from '../../../core/src/bytes.js';
 import { computeMeterReference, hashMeterNumber } from '../../../core/src/meterNumber.js';
 import { KEY_HOLDERS } from '../../../core/src/meters.js';
@@ -260,7 +261,8 @@ export const METER_GENERATORS = {
         // Whoever changes market often changes the gateway's settings too, which interrupts it.
         if (scene.random.chance(0.3)) fallSilent(scene, home, 10n);
         const node = scene.random.pick([...NODES, ...NODES, '']);
-        return [home.id, { market: scene.pickMarket(), node }];
+        const stays = supports(scene.chain.version, 'addsFirstFeeder') && scene.random.chance(0.2);
+        return [home.id, { market: stays ? home.meter.market : scene.pickMarket(), node }];
       }),
   },
   unbindMeter: {

@@ -26,7 +26,7 @@ export interface Binding {
   readonly home: AccountId;
   readonly meter: string;
   readonly readings: Map<bigint, Reading>;
-  /** Every market that it was enrolled in. */
+  /** Every market that it was enrolled in, the present one last. */
   readonly markets: Set<string>;
   /**
    * Where the periods of two markets share no boundary, the time from the old market's last period
@@ -132,6 +132,9 @@ export class RegisterLedger {
 
   #move({ sender, body }: TxOf<'enrol'>, { world, chain, timeMs }: Observed): void {
     const binding = this.#find(sender);
+    // The household has only named its bus (consensus 8.5s).
+    if ([...binding.markets].at(-1) === body.market) return;
+    binding.markets.delete(body.market);
     binding.markets.add(body.market);
     binding.fromMs ??= timeMs;
     const meterId = world.get(ACCOUNTS, sender)?.partner;

@@ -1,4 +1,5 @@
 // Starts a network of `busbar dev`: a centre, its standby and four validators, with quick blocks.
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -31,7 +32,10 @@ const VALIDATORS = 4;
 
 export async function startDevNetwork(options: DevOptions): Promise<LoadedNetwork> {
   const { dir, accounts, processes, program = PROGRAM } = options;
-  const args = ['dev', '--dir', dir, '--rate', '1', '--homes', `${accounts}`, '--layout', 'sheets'];
+  const args = ['dev', '--dir', dir, '--rate', '1', '--homes', `${accounts}`];
+  // A release to compare with may still have another layout by default.
+  if (execFileSync(process.execPath, [program, 'dev', '--help']).includes('--layout'))
+    args.push('--layout', 'sheets');
   if (processes === VALIDATORS) args.push('--centres-validate');
   const { output, stop } = await startCommand([program, ...args, '--json']);
   const nodes: readonly DevNode[] = JSON.parse(output);

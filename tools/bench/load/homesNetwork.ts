@@ -15,7 +15,6 @@ import type { KeyPair } from '../../../core/src/ids.js';
 import { PROGRAM } from '../../../operator/src/installation.js';
 import { beaconJsonOf } from '../../../operator/src/keys/beaconClaim.js';
 import { sodium } from './offer.js';
-import { chooseSetupChain } from '../support/setupChain.js';
 
 export interface HomeKeyPairs {
   readonly owner: KeyPair;
@@ -63,11 +62,13 @@ function createGenesisJson(
   const timeMs = startMs - (startMs % DEFAULT_PERIOD_MS.call);
   const options = {
     name: 'bench',
+    currency: 'EUR',
     centre: keyAt(0),
     standby: keyAt(1),
     grid: toHex(gridKey),
     'feed-in': '0.08',
     retail: '0.30',
+    'price-decimals': 3,
     reward: homes.length,
     time: timeMs,
     'chain-start': timeMs,
@@ -76,12 +77,9 @@ function createGenesisJson(
   };
   const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, `${value}`]);
   execFileSync(process.execPath, [PROGRAM, 'genesis', 'new', file, '--demo', ...args]);
-  const { consensus, market } = chooseSetupChain('call');
   return {
     ...JSON.parse(readFileSync(file, 'utf8')),
-    consensus,
-    markets: [market],
-    ...(layout === 'sheets' && { layout }),
+    layout,
     validators: nodes.map(({ node: { name }, secret }, index) => ({
       name,
       organisation: name,

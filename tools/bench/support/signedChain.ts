@@ -28,7 +28,6 @@ import { LOCK_FILE, SIGN_STATE_FILE } from '../../../node/src/signer/signer.js';
 import { openStoredState } from '../../../node/src/start.js';
 import { archiveSome } from '../../../node/src/store/archiving.js';
 import type { BlockStore } from '../../../node/src/store/store.js';
-import { createMarketJson } from '../../../operator/src/genesis/genesisMarket.js';
 import { cursorOf } from '../../../state/src/boundary/cursor.js';
 import { type Genesis, readGenesis } from '../../../state/src/genesis/genesis.js';
 import { openUnsynced } from './community.js';
@@ -64,7 +63,7 @@ const deriveKeys = (name: string) => backend.keyPair(deriveSeed(name));
 const deriveHex = (name: string): string => toHex(deriveKeys(name).publicKey);
 
 function createGenesisJson({ homes, days }: ChainSize, startMs: number): object {
-  const market = { mechanism: 'metered', feedIn: '0.08', retail: '0.30' } as const;
+  const params = { feedIn: '0.08', retail: '0.30', netting: false };
   const centre = { name: 'centre', publicKey: deriveHex('centre') };
   return {
     format: VERSION,
@@ -89,7 +88,7 @@ function createGenesisJson({ homes, days }: ChainSize, startMs: number): object 
         market: 'spot',
       },
     })),
-    markets: [createMarketJson('spot', market, VERSION)],
+    markets: [{ id: 'spot', mechanism: 'metered', params }],
   };
 }
 

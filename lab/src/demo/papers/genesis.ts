@@ -1,24 +1,20 @@
 // The genesis of a paper's run. Its market has the paper's own rules, and none of the founding
 // settings that a demo otherwise takes from `busbar setup`, such as residual sharing.
+import type { LocalGenesis } from '../../network/genesis.js';
 import type { NewGenesis } from '../../network/local.js';
+import { keepPublished } from '../../network/published.js';
 import { genesisFor } from '../prepare.js';
 import type { Paper } from './paper.js';
-
-/** The parts of a genesis file that a paper changes. */
-interface GenesisFile {
-  readonly markets: readonly object[];
-  readonly accounts: readonly { readonly meter: object }[];
-}
 
 /** A connection carries more than its meter counts, so that a home can declare too much. */
 const CONNECTION_FACTOR = 3;
 
-function applyRules(genesis: GenesisFile, paper: Paper): GenesisFile {
+function applyRules(genesis: LocalGenesis, paper: Paper): object {
   const { options, modules = {}, params, profiles, guests } = paper;
   const { retail, feedIn } = options;
   const own = { ...genesis.markets[0], modules, params: { retail, feedIn, ...params } };
   return {
-    ...genesis,
+    ...keepPublished(genesis, options),
     markets: guests === undefined ? [own] : [own, guests.market],
     accounts: genesis.accounts.map((account, i) =>
       i < profiles.homes.length
@@ -42,6 +38,6 @@ export function describePaperGenesis(
     name: `paper-${id}-seed-${seed}`,
     currency: 'CNY',
     green: (index) => green.includes(homes[index]?.name ?? ''),
-    amend: (genesis) => applyRules(genesis as GenesisFile, paper),
+    amend: (genesis) => applyRules(genesis, paper),
   };
 }

@@ -46,7 +46,7 @@ export interface Paper {
     readonly forecastError?: number;
   };
   /** As a genesis file has them. All others keep their defaults, which are the paper's. */
-  readonly modules?: object;
+  readonly modules?: object | undefined;
   readonly params?: object;
   /** What the meters count. */
   readonly profiles: Profiles;

@@ -3,6 +3,7 @@ import { MemoryKeep } from '../../../../client/src/agent/keep.js';
 import { DEFAULT_TERMS, parseTerms } from '../../../../client/src/agent/terms.js';
 import type { PeriodIndex, WattHour } from '../../../../core/src/amount.js';
 import { present } from '../../../../core/src/assert.js';
+import { findPaperMarket } from '../../../../operator/src/genesis/papers.js';
 import { MARKET_ID, periodMsOf } from '../../network/genesis.js';
 import { GRID, NEIGHBOURS, ROOF } from '../../results/figure.js';
 import { Homes } from '../homes.js';
@@ -221,8 +222,7 @@ export function createTwoRoundPaper(seed: number): Paper {
     id: '001',
     subject: 'a double auction whose agents adjust prices for a second round',
     options: { ...TARIFFS, market: 'two-round', forecastError: MAX_DEVIATION },
-    // The paper knows neither.
-    modules: { credit: false, penalty: false },
+    modules: findPaperMarket('001').modules,
     profiles: createProfiles(declarations),
     green: [],
     cast: {

@@ -16,7 +16,7 @@ export function linesOf(
   { world, chain, market }: Pick<MarketStep, 'world' | 'chain' | 'market'>,
   period: PeriodIndex,
 ): CheckedLines | undefined {
-  const grid = checkedGrid(chain, market);
+  const grid = checkedGrid(chain, market, period);
   return grid && { grid, baseWh: baseFlows(gridDataOf(world, market, period), grid) };
 }
 

@@ -54,7 +54,7 @@ export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender 
   const refusal =
     refusePhase(market, { period: body.period, timeMs }, 'declare') ??
     checkHome(context, market, body) ??
-    checkNode(context, market) ??
+    checkNode(context, market, body.period) ??
     checkStanding(context, market, { key, isNew: old === undefined });
   if (refusal !== undefined) return refusal;
   if (tokensOf(world, market, { ...key, timeMs }) === 0) return 'NO_TOKEN';

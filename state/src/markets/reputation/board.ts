@@ -175,7 +175,7 @@ function publish(step: MarketStep): void {
     const range = present(now.board.range[i], 'a range per quote');
     world.set(QUOTES, key, { ...quote, range });
   });
-  const grid = checkedGrid(step.chain, step.market);
+  const grid = checkedGrid(step.chain, step.market, step.due.period);
   const forecast = grid === undefined ? NOTHING : forecastNow(step, grid, now);
   world.set(BIDDINGS, roundKey(step), { ...forecast, void: false });
 }

@@ -97,7 +97,7 @@ export const curtail: TxRule<'curtail'> = (context, { body }) => {
   const market = marketWith(chain, 'reputation', body);
   if (typeof market === 'string') return market;
   if (!isGrid(context)) return 'NOT_ALLOWED';
-  const grid = checkedGrid(chain, market);
+  const grid = checkedGrid(chain, market, body.period);
   const line = grid?.lines.findIndex(({ id }) => id === body.line) ?? -1;
   if (grid === undefined || line < 0) return 'NOT_FOUND';
   const { opens, deliveryEnd } = periodTimes(market, body.period);

@@ -64,7 +64,7 @@ interface Pair extends Match {
 }
 
 function pairsOf(step: MarketStep, now: BoardNow): readonly Pair[] {
-  const grid = checkedGrid(step.chain, step.market);
+  const grid = checkedGrid(step.chain, step.market, step.due.period);
   const choices = choicesOf(step, now);
   if (grid === undefined)
     return matchRound(now.quotes, now.board, { choices }).map((match) => {

@@ -3,6 +3,7 @@
 // the check off, has no network.
 import type { PeriodIndex, Price } from '../../../../core/src/amount.js';
 import type { MarketConfig } from '../../../../core/src/markets.js';
+import { supports } from '../../../../core/src/rules.js';
 import { type Flows, flowsWith } from '../../../../market/src/grid/flow.js';
 import { type Grid, gridOf, type GridTrade } from '../../../../market/src/grid/tree.js';
 import { wheelingPrice } from '../../../../market/src/reputation/invoice.js';
@@ -14,7 +15,14 @@ import type { PeriodKey } from '../../schema.js';
 import type { World } from '../../world.js';
 import type { CheckContext } from '../../tx/context.js';
 import { contractsOf } from './contracts.js';
-import { type Contract, FEEDER, type FeederLine, GRID_DATA, type GridData } from './tables.js';
+import {
+  type Contract,
+  FEEDER,
+  FEEDER_START,
+  type FeederLine,
+  GRID_DATA,
+  type GridData,
+} from './tables.js';
 
 /** The feeder by market; capacity floor(W x periodMs / 3,600,000) Wh (parameters 1). */
 export function gridsOf(
@@ -38,26 +46,39 @@ export function gridsOf(
 export const looksAtLines = ({ mechanism, params }: MarketConfig): boolean =>
   mechanism === 'reputation' || params.security;
 
-/** The chain with the feeder of each market that was opened while it ran (consensus 8.5k). */
+/** The chain with the feeder of each market that got it by a vote (consensus 8.5k, 8.5s). */
 export function addGrids(world: Pick<World, 'get'>, chain: Chain): Chain {
   const opened = chain.markets.filter((one) => looksAtLines(one) && !chain.grids.has(one.id));
   const lines = opened.length === 0 ? undefined : world.get(FEEDER, '')?.lines;
   if (lines === undefined) return chain;
-  return { ...chain, grids: new Map([...chain.grids, ...gridsOf(lines, opened)]) };
+  const grids = new Map([...chain.grids, ...gridsOf(lines, opened)]);
+  const start = supports(chain.version, 'addsFirstFeeder') && world.get(FEEDER_START, '');
+  return { ...chain, grids, ...(start && { feederFromMs: start.fromMs }) };
 }
 
-/** The lines that matches are checked against. */
-export const checkedGrid = (chain: Chain, market: MarketConfig): Grid | undefined =>
-  market.params.security ? chain.grids.get(market.id) : undefined;
+/** The lines that the matches of a delivery period are checked against. */
+export const checkedGrid = (
+  { grids, feederFromMs = 0n }: Chain,
+  { id, params, periodMs }: MarketConfig,
+  period: bigint,
+): Grid | undefined =>
+  params.security && period * periodMs >= feederFromMs ? grids.get(id) : undefined;
 
 /** A bid of an account that is at none of its nodes cannot be checked against the lines. */
 export function checkNode(
   { chain, sender }: Pick<CheckContext, 'chain' | 'sender'>,
   market: MarketConfig,
+  period: bigint,
 ): ErrorCode | undefined {
-  const grid = checkedGrid(chain, market);
+  const grid = checkedGrid(chain, market, period);
   return grid === undefined || grid.nodes.has(sender.node) ? undefined : 'NO_NODE';
 }
+
+/** Whether the market's feeder has that bus, or where it uses none, its trading graph. */
+export const hasBus = ({ grids }: Chain, market: MarketConfig, bus: string): boolean =>
+  looksAtLines(market) && grids.has(market.id)
+    ? grids.get(market.id)?.nodes.has(bus) === true
+    : market.params.edges.some(({ from, to }) => from === bus || to === bus);
 
 /** What the grid company published for a period: the version in force when it opened. */
 export const gridDataOf = (world: World, market: MarketConfig, period: PeriodIndex): GridData =>

@@ -27,7 +27,7 @@ export const seal: MarketRule<'sealBid'> = (context, market, { id, body, sender 
   const unfit =
     refusePhase(market, { period, biddingRound, timeMs }, 'declare') ??
     checkEnrolled(context, market, body) ??
-    checkNode(context, market);
+    checkNode(context, market, period);
   if (unfit !== undefined) return unfit;
   if (biddingRound > findRounds(readerOf(world), market, period)) return 'WRONG_PHASE';
   const key = { market: body.market, period, account: sender };

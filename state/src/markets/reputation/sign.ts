@@ -106,7 +106,7 @@ export function signed(step: MarketStep): StepResult {
 
 /** Finds the signed contracts of this bidding round that the lines no longer carry (1.9). */
 function findOverloading({ world, chain, market, due }: MarketStep): readonly ContractEntry[] {
-  const grid = checkedGrid(chain, market);
+  const grid = checkedGrid(chain, market, due.period);
   if (grid === undefined) return [];
   if (!supports(findPeriodVersion(chain, market, due.period), 'rechecksLines')) return [];
   const trades = contractsOf(world, due)

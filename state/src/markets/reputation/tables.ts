@@ -307,6 +307,13 @@ export const FEEDER = single(
   "The feeder's branches, as the genesis file or a governance proposal defines them.",
 );
 
+export const FEEDER_START = single(
+  { kind: 232, broughtBy: 10, visibility: 'public' },
+  'feeder start',
+  record('feeder start', { fromMs: u64 }),
+  'When a feeder begins to apply that was approved for markets which had run without one.',
+);
+
 export const REGISTERED = table({
   kind: 49,
   broughtBy: 1,
@@ -358,4 +365,5 @@ export const REPUTATION_TABLES = [
   RECENT_ROUNDS,
   PERIOD_ROUNDS,
   LOSSES,
+  FEEDER_START,
 ] as const;

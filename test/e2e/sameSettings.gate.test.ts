@@ -1,0 +1,168 @@
+// A chain has the same settings by whichever route it is founded. Only `busbar dev` and
+// `busbar/testing` differ, by their named list.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { test } from 'node:test';
+import { promisify } from 'node:util';
+import * as genesis from '../../cli/src/commands/genesis.js';
+import * as grid from '../../cli/src/commands/grid.js';
+import * as market from '../../cli/src/commands/market.js';
+import { runCommand } from '../../cli/test/run.js';
+import { TestNode } from '../../cli/test/testNode.js';
+import { toHex } from '../../core/src/bytes.js';
+import { CHAIN_MECHANISMS, type Mechanism } from '../../core/src/markets.js';
+import { hasTrait } from '../../core/src/mechanismTraits.js';
+import { openDevNetwork } from '../../lab/src/demo/devNetwork.js';
+import { type Difference, TEST_DIFFERENCES } from '../../lab/src/network/differences.js';
+import { streetsOf } from '../../lab/src/network/layout.js';
+import { createTestGenesis } from '../../lab/src/testing/genesis.js';
+import type { TestMarket } from '../../lab/src/testing/types.js';
+import { MARKETS } from '../../launcher/src/setup/answers.js';
+import { createCommunity, SCRYPT_N } from '../../launcher/src/setup/create.js';
+import { USUAL_PORTS } from '../../launcher/src/setup/ports.js';
+import { openClient } from '../../operator/src/connection/client.js';
+import { usesFeeder } from '../../operator/src/genesis/newMarket.js';
+import { PROGRAM } from '../../operator/src/installation.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
+import { person } from '../../state/test/harness.js';
+import { createTempFolder } from '../support/tempFolder.js';
+import {
+  type EffectiveSettings,
+  fetchEffectiveSettings,
+  listDifferingSettings,
+} from './effectiveSettings.js';
+
+const HOMES = 6;
+const EDGES = streetsOf(HOMES)?.edges ?? [];
+const FEEDER = join(createTempFolder('feeder'), 'feeder.json');
+const lines = EDGES.map(([from, to]) => ({ id: to, from, to, capacity: '100' }));
+writeFileSync(FEEDER, JSON.stringify({ lines }));
+
+const readJson = (...path: string[]): object => JSON.parse(readFileSync(join(...path), 'utf8'));
+const isSharing = (mechanism: Mechanism): boolean => hasTrait(mechanism, 'publishesBooks');
+const describeMarket = (mechanism: Mechanism): string[] => [
+  ...['--mechanism', mechanism],
+  ...(isSharing(mechanism) ? [] : ['--feed-in', '0.08', '--retail', '0.30']),
+];
+
+/** Starts a node on the file. `change` returns the id of a market that it has opened. */
+async function readSettings(
+  json: object,
+  change?: (node: TestNode) => Promise<string>,
+): Promise<EffectiveSettings> {
+  const node = await TestNode.start({ genesis: json, modules: [grid, market], keys: [] });
+  try {
+    const id = await change?.(node);
+    return await fetchEffectiveSettings(openClient({ dir: node.dir }), id);
+  } finally {
+    await node.stop();
+  }
+}
+
+async function foundBySetup(mechanism: Mechanism): Promise<object> {
+  const { dir } = await createCommunity({
+    dir: createTempFolder('setup'),
+    name: 'Hill',
+    country: 'AT',
+    zone: 'Europe/Vienna',
+    market: mechanism,
+    ports: USUAL_PORTS,
+    feeder: usesFeeder(mechanism) ? FEEDER : undefined,
+    ...(isSharing(mechanism) ? { price: '0.12' } : { feedIn: '0.08', retail: '0.30' }),
+  });
+  return readJson(dir, 'genesis.json');
+}
+
+/** `second`: the file gets a market of that mechanism too, with the id `street`. */
+async function foundByHand(first: Mechanism, second?: Mechanism): Promise<object> {
+  const file = join(createTempFolder('genesis'), 'genesis.json');
+  const [centre = '', dso = '', v1 = ''] = ['centre', 'grid', 'v1'].map((name) =>
+    toHex(person(name).key),
+  );
+  const people = ['--name', 'Hill', '--currency', 'EUR', '--centre', centre, '--grid', dso];
+  const feeder = usesFeeder(second ?? first) ? ['--feeder', FEEDER] : [];
+  for (const args of [
+    ['new', file, ...people, ...feeder, ...describeMarket(first)],
+    ['add-validator', file, '--name', 'v1', '--organisation', 'v1', '--public-key', v1],
+    ...(second ? [['add-market', file, '--id', 'street', ...describeMarket(second)]] : []),
+  ])
+    assert.equal((await runCommand([genesis], ['genesis', ...args])).message, '');
+  return readJson(file);
+}
+
+async function proposeMarket(node: TestNode, mechanism: Mechanism): Promise<string> {
+  const { seed: secret, key: publicKey } = person('v1');
+  const [file, passwordFile] = [node.file('v1.json'), node.file('password')];
+  writeKeyFile(file, { kind: 'ed25519', secret, publicKey }, { password: 'secret', n: SCRYPT_N });
+  writeFileSync(passwordFile, 'secret\n');
+  const key = ['--key', file, '--password-file', passwordFile];
+  node.view.block(1000n);
+  if (hasTrait(mechanism, 'needsFeeder')) await node.json('grid', 'feeder', FEEDER, ...key);
+  const edges = `edges=${EDGES.map((edge) => edge.join(':')).join()}`;
+  const graph = hasTrait(mechanism, 'hasAuctioneers') ? ['--param', edges] : [];
+  await node.json('market', 'propose', 'street', ...describeMarket(mechanism), ...graph, ...key);
+  return 'street';
+}
+
+const usedDifferences = new Set<string>();
+
+function assertNamed(chain: 'dev' | 'testing', differing: readonly string[]): void {
+  for (const setting of differing) {
+    const [name] =
+      Object.entries<Difference>(TEST_DIFFERENCES).find(
+        ([, { chains, settings }]) =>
+          chains.includes(chain) && settings.some((one) => `${setting}.`.startsWith(`${one}.`)),
+      ) ?? assert.fail(`${chain} differs from a new community in ${setting}`);
+    usedDifferences.add(`${chain}: ${name}`);
+  }
+}
+
+for (const mechanism of CHAIN_MECHANISMS)
+  test(`every route gives a ${mechanism} market the same settings`, async () => {
+    const expected = await readSettings(await foundByHand(mechanism));
+    assert.equal(expected['market.mechanism'], mechanism);
+    assert.equal(expected['consensus.nodeRetentionDays'], '45');
+    if (MARKETS.includes(mechanism))
+      assert.deepEqual(await readSettings(await foundBySetup(mechanism)), expected);
+    const added = await foundByHand('metered', mechanism);
+    assert.deepEqual(await readSettings(added, async () => 'street'), expected);
+    const running = await foundByHand('metered');
+    assert.deepEqual(
+      await readSettings(running, (node) => proposeMarket(node, mechanism)),
+      expected,
+    );
+
+    const options = { market: mechanism, homes: HOMES, validators: 1 };
+    const { dir } = await openDevNetwork(createTempFolder('dev'), options);
+    const dev = await readSettings(readJson(dir, 'genesis.json'));
+    assertNamed('dev', listDifferingSettings(dev, expected));
+    if (isSharing(mechanism) || !MARKETS.includes(mechanism)) return;
+    const { json } = createTestGenesis({ homes: ['ann'], market: mechanism as TestMarket });
+    assertNamed('testing', listDifferingSettings(await readSettings(json), expected));
+  });
+
+test('the list names no difference that does not exist, and the manual states each', () => {
+  const manual = readFileSync('docs/developers/test-a-program.md', 'utf8');
+  for (const [name, { chains }] of Object.entries(TEST_DIFFERENCES)) {
+    for (const chain of chains) assert.ok(usedDifferences.has(`${chain}: ${name}`), name);
+    assert.ok(manual.includes(`| ${name} |`), name);
+  }
+});
+
+test('deploy/community.sh founds the same chain as setup', async () => {
+  const dir = createTempFolder('deploy');
+  // Encrypting seven keys would take most of this file's time, and changes no setting.
+  const args = `$(echo "$@" | sed 's/--password-file none/--plain/')`;
+  const plain = `exec "${process.execPath}" "${PROGRAM}" ${args}`;
+  writeFileSync(join(dir, 'busbar'), `#!/bin/sh\n${plain}\n`, { mode: 0o755 });
+  const env = {
+    ...process.env,
+    PATH: `${dir}${delimiter}${process.env.PATH}`,
+    BUSBAR_PASSWORD_FILE: 'none',
+  };
+  await promisify(execFile)('deploy/community.sh', [dir, '127.84.0'], { env });
+  const settings = await readSettings(readJson(dir, 'genesis.json'));
+  assert.deepEqual(settings, await readSettings(await foundBySetup('call')));
+});
