@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import type { Money } from '../../core/src/amount.js';
@@ -50,7 +50,8 @@ const throughProxy = () => ({
 before(async () => {
   const place = ['--name', 'Test', '--country', 'AT', '--port', '0', '--host', '127.0.0.1'];
   const market = ['--market', 'reputation', '--feed-in', '0.08', '--retail', '0.30'];
-  const first = await startSetUp([...place, ...market], home);
+  const feeder = ['--feeder', resolve('examples/feeder/hill.json')];
+  const first = await startSetUp([...place, ...market, ...feeder], home);
   await first.stop('SIGTERM');
   const code = `${first.report.recoveryCode}`;
   node = await startSetUp(['--backups', join(home, 'backups'), '--recovery-code', code], home);

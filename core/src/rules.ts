@@ -183,7 +183,13 @@ const FEATURES = {
       'movesCreditWithBill',
     ],
   },
-  10: { kinds: ['sharingWithheld'] },
+  10: {
+    kinds: ['sharingWithheld'],
+    rules: [
+      // A market without a feeder or trading graph can get a first one (consensus 8.5s).
+      'addsFirstFeeder',
+    ],
+  },
 } as const satisfies Record<Version, Features<string>>;
 
 interface Features<Name> {
