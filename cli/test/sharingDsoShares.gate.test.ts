@@ -55,7 +55,7 @@ for (const key of ['dynamic', 'static', 'priority'])
     assert.deepEqual((await community.close(DAY_2)).differences, []);
   });
 
-test('a difference that is accepted is reported, and the delivered shares can be billed next', async (t) => {
+test('an accepted difference is reported, and delivered shares can be billed next', async (t) => {
   const community = await start(t, {});
   const { node } = community;
   community.import(...createMetered(DAY_1), ...createRows(DAY_1, 'shared', '10', '6', '4'));

@@ -163,7 +163,7 @@ for (const key of ['as-delivered', 'dynamic'])
     assert.doesNotMatch(JSON.stringify(bills.map(({ notices }) => notices)), /differ/i);
   });
 
-test("a sum is withheld where the DSO's share of one member is finer than the others", async (t) => {
+test("a sum is withheld where the DSO's share of one member is finer than the rest", async (t) => {
   const roofs = ['aG', 'bG', 'cG'];
   const homes = FEW.slice(0, 4);
   const members = [...homes, ...roofs].map((id) => [{ id }]);

@@ -19,7 +19,7 @@ import { publishTariff } from '../src/sharing/publishPrices.js';
 const HOMES = ['aC', 'bC', 'cC', 'dC'];
 const nameDay = (n: number): string => `2025-04-0${n}`;
 
-/** All homes draw at 2, 11 and 12 o'clock, and only two at 3. The one roof feeds in at 11 and 12. */
+/** All homes draw at 2, 11 and 12 o'clock, and two at 3. The one roof feeds in at 11 and 12. */
 function listRows(day: string, key: string) {
   const homes = HOMES.map((point, i) => {
     const kwh = { 2: `0.${i + 1}`, 3: i < 2 ? '0.7' : '0', 11: `1.${i}07`, 12: `0.3${i}1` };
@@ -57,7 +57,7 @@ function listFaults({ node: { view } }: SharingCommunity, json: Bill): string[] 
 }
 
 for (const key of ['dynamic', 'static', 'priority', 'as-delivered'])
-  test(`${key}: one roof and two homes stay off the chain, and the amounts are equal`, async (t) => {
+  test(`${key}: one roof and two homes stay off the chain, and amounts are equal`, async (t) => {
     const [older, community] = [await start(t, { key, format: 9 }), await start(t, { key })];
     const question = { code: 'CHECK_FAILED', message: /fewer than three members.*version 10/ };
     await assert.rejects(older.close(nameDay(1), { allowExposure: false }), question);

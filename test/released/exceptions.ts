@@ -2,7 +2,7 @@
 // line also writes it into the notes for those who upgrade.
 
 export interface Broken {
-  /** As releasedInterface.test.ts names it, without the final ": gone", ": new" or "became". */
+  /** As releasedInterface.gate.test.ts names it, without the final ": gone", ": new" or "became". */
   readonly name: string;
   readonly reason: string;
 }

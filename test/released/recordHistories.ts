@@ -1,6 +1,6 @@
 // node dist/test/released/recordHistories.js CHECKOUT [--from SEED] [--seeds N] [--out FILE]
 // Runs random histories through the built checkout of a release and through this build, and fails
-// where a block differs. With --out it keeps them for test/e2e/releasedHistories.test.ts.
+// where a block differs. With --out it keeps them for test/e2e/releasedHistories.gate.test.ts.
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,5 +1,5 @@
 // The folders of `busbar run` for a community and for one of its homes, with the tokens that were
-// given out. keepRunFolders.ts records them, and releasedRun.test.ts starts them again.
+// given out. keepRunFolders.ts records them, and releasedRun.gate.test.ts starts them again.
 import { join } from 'node:path';
 import { TestLauncher } from '../e2e/launcher.js';
 import { writeClock } from '../support/sharedClock.js';

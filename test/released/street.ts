@@ -1,5 +1,5 @@
 // The three home programs of a prepaid community, whose meters post their registers. keepHomes.ts
-// records them, and releasedHomes.test.ts continues them.
+// records them, and releasedHomes.gate.test.ts continues them.
 import assert from 'node:assert/strict';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,6 +1,6 @@
 // Digests that freeze a released template: recordTemplates.ts stores them, and
-// releasedDocuments.test.ts compares them. Saved documents cover only a few cases of a template, so
-// its results are also fixed for variations of them.
+// releasedDocuments.gate.test.ts compares them. Saved documents cover only a few cases of a
+// template, so its results are also fixed for variations of them.
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

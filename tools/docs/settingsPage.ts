@@ -1,5 +1,5 @@
 // The reference page of the settings that a new community has and an older one may lack.
-import { explainFolderTask, FOLDER_TASKS } from '../../community/src/office/tasks.js';
+import { explainFolderTask, FOLDER_TASKS } from '../../community/src/console/folderTasks.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
 import {
   type ExplainedSetting,
@@ -35,9 +35,9 @@ export function createSettingsPage(): Page {
     title: 'Settings of a new community',
     source: 'operator/src/governance/missingSettings.ts',
     body: [
-      'Every new chain has those of these settings that its market can use. `busbar genesis check`,',
-      '`busbar doctor` and the console name the ones that a chain lacks, and an older community gets',
-      'them as [tasks](../operators/upgrade.md#tasks-after-an-update).',
+      'Every new chain has those of these settings that its market can use.',
+      '`busbar genesis check`, `busbar doctor` and the console name the ones that a chain lacks,',
+      'and an older community gets them as [tasks](../operators/upgrade.md#tasks-after-an-update).',
       '',
       ...table(['name', 'title', 'effect', 'an older community gets it by'], rows),
     ],

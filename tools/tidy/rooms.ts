@@ -48,7 +48,10 @@ const CLIENT_IMPORTS: readonly Way[] = [
   { to: 'bills' },
   { to: 'formats' },
   { to: 'rpc', only: /^rpc\/src\/methods\/(table|openrpc|show)\.ts$/ },
-  { to: 'node', only: /^node\/src\/(config|query\/tokens|store\/stopped)\.ts$/ },
+  {
+    to: 'node',
+    only: /^node\/src\/(config|process\/genesisFile|query\/tokens|store\/stopped)\.ts$/,
+  },
   { to: 'node', only: /^node\/src\/upgrades\/(advice|file|install)\.ts$/ },
 ];
 

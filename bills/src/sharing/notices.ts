@@ -3,8 +3,9 @@
 import { sharingBillMessages } from '../../../messages/generated/all/sharingBill.js';
 import type { Language } from '../../../messages/generated/languages.js';
 import { fillMessage } from '../../../messages/src/lookup.js';
+import * as v1 from '../templates/v1/notices.js';
 import * as v4 from '../templates/v4/notices.js';
-import type { BillBooks } from './books.js';
+import type { BillBooks, BookPoint } from './books.js';
 
 type NoticeKind = keyof (typeof sharingBillMessages)['en']['notices'];
 
@@ -29,5 +30,24 @@ export function localiseNotice({ kind, values }: Notice, language: Language): st
   return fillNotice({ kind, values: v4.localiseValues(values, { language, nameKey }) }, language);
 }
 
+const dropWithheld = (point: BookPoint): BookPoint => ({
+  ...point,
+  measured: point.measured.map((value, at) => (point.references.has(at) ? 0n : value)),
+});
+
 /** The notices of the newest template and of `busbar verify`. Add or remove a notice here. */
-export const listNotices = (books: BillBooks): Notice[] => v4.listNotices(books);
+export function listNotices(books: BillBooks): Notice[] {
+  const notices = v4.listNotices(books);
+  const count = books.days.reduce(
+    (sum, { points }) => sum + new Set(points.flatMap((one) => [...one.references.keys()])).size,
+    0,
+  );
+  if (count === 0) return notices;
+  // A value whose sum is withheld is not exposed.
+  const days = books.days.map((day) => ({ ...day, points: day.points.map(dropWithheld) }));
+  return [
+    ...notices.filter(({ kind }) => kind !== 'exposed'),
+    ...v1.listNotices({ ...books, days }).filter(({ kind }) => kind === 'exposed'),
+    { kind: 'withheld', values: { count: String(count) } },
+  ];
+}

@@ -2,7 +2,7 @@
 // does the one that needs no recovery code.
 import { isRegisterCurrent, useRegister } from '../../../community/src/office/openRegister.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
-import { listFolderTasks } from '../../../community/src/office/tasks.js';
+import { listFolderTasks } from '../../../community/src/console/folderTasks.js';
 import { findSettings } from '../../../community/src/register/settings.js';
 import { openBooks } from '../../../community/src/sharing/books.js';
 import { correctClosedDays, previewClosedDays } from '../../../community/src/sharing/closedDays.js';

@@ -1,5 +1,5 @@
 // `busbar upgrade settings`: proposes the settings that a new community has and this chain lacks.
-import { explainFolderTask } from '../../../community/src/office/tasks.js';
+import { explainFolderTask } from '../../../community/src/console/folderTasks.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import {
   type ExplainedSetting,

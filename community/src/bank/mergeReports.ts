@@ -86,8 +86,8 @@ function loadReports(register: Register, firstDay: number, lastDay: number): Sto
   });
 }
 
-/** `added` are entries of one statement, notification or export. */
-function createMerger(register: Register, added: readonly Entry[]) {
+/** Loads the entries of the days of `added`, and marks those that the other side's table covers. */
+function createLoader(register: Register, added: readonly Entry[]): () => Stored[] {
   const ids = new Set(added.map(({ id }) => id));
   const days = added.map(({ day }) => day).sort((a, b) => a - b);
   const own = { firstDay: days[0] ?? 0, lastDay: days.at(-1) ?? 0 };
@@ -97,11 +97,17 @@ function createMerger(register: Register, added: readonly Entry[]) {
   );
   const isCovered = ({ id, day }: Entry): boolean =>
     (ids.has(id) ? earlier : [own]).some((span) => span.firstDay <= day && day <= span.lastDay);
-  const load = (): Stored[] =>
+  return () =>
     loadReports(register, own.firstDay, own.lastDay).map((one) => ({
       ...one,
       isCovered: isCovered(one),
     }));
+}
+
+/** `added` are entries of one statement, notification or export. */
+function createMerger(register: Register, added: readonly Entry[]) {
+  const ids = new Set(added.map(({ id }) => id));
+  const load = createLoader(register, added);
   const findOverlap =
     added[0] && isRecord(added[0]) ? createOverlapTest(register, added[0]) : undefined;
   const repeated = new Map<number, number>();

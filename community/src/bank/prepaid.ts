@@ -74,7 +74,11 @@ interface TopupFacts extends Awaited<ReturnType<typeof readTopupFacts>> {
 type Doubt = Required<Pick<Outcome, 'reason'>> & Pick<Entry, 'twin'>;
 
 /** Why a top-up that the chain lacks under its own reference may have become points even so. */
-function findDoubt(register: Register, payment: HomePayment & { readonly entry: Entry }, facts: TopupFacts): Doubt | undefined {
+function findDoubt(
+  register: Register,
+  payment: HomePayment & { readonly entry: Entry },
+  facts: TopupFacts,
+): Doubt | undefined {
   const { entry } = payment;
   const { reason, day, member } = entry;
   if (reason === 'unissued') return undefined;
@@ -104,19 +108,17 @@ export function planTopups(register: Register, entries: readonly Entry[], facts:
     day: formatDay(entry.day),
     dateCell: facts.dateCells?.get(entry.id) ?? '',
   }));
-  const found = identifyPayments(payments, facts.audit).filter(
-    ({ payment, issuedAs }) => {
-      const { entry } = payment;
-      if (issuedAs !== undefined) markIssued(register, entry);
-      const doubt = issuedAs === undefined ? findDoubt(register, payment, facts) : undefined;
-      if (doubt === undefined) return true;
-      const { reason, twin } = doubt;
-      reverseAssignment(register, entry.id);
-      updateEntry(register, entry.id, { twin });
-      saveOutcome(register, entry.id, { state: 'unmatched', reason, member: entry.member });
-      return false;
-    },
-  );
+  const found = identifyPayments(payments, facts.audit).filter(({ payment, issuedAs }) => {
+    const { entry } = payment;
+    if (issuedAs !== undefined) markIssued(register, entry);
+    const doubt = issuedAs === undefined ? findDoubt(register, payment, facts) : undefined;
+    if (doubt === undefined) return true;
+    const { reason, twin } = doubt;
+    reverseAssignment(register, entry.id);
+    updateEntry(register, entry.id, { twin });
+    saveOutcome(register, entry.id, { state: 'unmatched', reason, member: entry.member });
+    return false;
+  });
   const openCount = found.filter(({ issuedAs }) => issuedAs === undefined).length;
   return { audit: facts.audit, found, openCount, hasEarlier: openCount < entries.length };
 }

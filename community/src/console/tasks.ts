@@ -15,7 +15,7 @@ import {
   planSettings,
 } from '../../../operator/src/governance/proposeSettings.js';
 import { submitTx } from '../../../operator/src/signing/submit.js';
-import { type FolderTask, listFolderTasks } from '../office/tasks.js';
+import { type FolderTask, listFolderTasks } from './folderTasks.js';
 import { readCommunity } from '../register/community.js';
 import { defineMeta, type Register } from '../register/database.js';
 import type { Office } from '../register/office.js';

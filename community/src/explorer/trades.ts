@@ -94,7 +94,7 @@ async function fetchRevealed({ client }: ChainSource, { market, period, time }: 
   return null;
 }
 
-/** The blocks are gone, a household's token may not read others' bids, or its port lacks the method. */
+/** The blocks are gone, the token may not read others' bids, or its port lacks the method. */
 const isUnavailable = (error: unknown): boolean =>
   error instanceof ProtocolError &&
   (['HISTORY_PRUNED', 'RPC_TOKEN'].includes(error.code) || error.data.isUnknownMethod === true);

@@ -1,5 +1,5 @@
-// The hours in which the community usually generates more than it shares. The hint gives two hours of
-// the clock for a week or more, and no amounts.
+// The hours in which the community usually generates more than it shares. The hint gives two hours
+// of the clock for a week or more, and no amounts.
 import { computeGridEnergy, subtractEnergy } from '../../../core/src/excess.js';
 import { HOUR_MS } from '../../../core/src/time.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';

@@ -1,5 +1,5 @@
 // The intervals whose sums a run keeps off the chain, because they would show a member's values
-// (market-sharing 4.9). The register keeps the whole sums, and beside them what bills carry instead.
+// (market-sharing 4.9). The register keeps the whole sums, and what bills carry in their place.
 import type { WithheldSide } from '../../../bills/src/sharing/bill.js';
 import { formatDay } from '../../../bills/src/sharing/calendar.js';
 import {

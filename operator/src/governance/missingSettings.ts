@@ -12,7 +12,9 @@ import { findFirstVersion, NEWEST_VERSION, supports } from '../../../core/src/ru
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
-import { listSetupModules, listSetupParams } from '../genesis/setupMarket.js';
+import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
+import { listSetupModules, listSetupParams, SETUP_CHAIN } from '../genesis/setupMarket.js';
+import { lacksZone } from '../genesis/zone.js';
 
 export interface ChainSettings {
   readonly version: number;
@@ -21,6 +23,7 @@ export interface ChainSettings {
   readonly checkpointMinutes: number;
   readonly nodeRetentionDays: number;
   readonly noticeDays: number;
+  readonly hasFeeder: boolean;
   /** Those that are open, each with the newest parameters that were approved. */
   readonly markets: readonly MarketConfig[];
 }
@@ -30,6 +33,7 @@ export const readChainSettings = (genesis: Genesis): ChainSettings => ({
   version: genesis.format,
   layout: genesis.layout,
   priceDecimals: genesis.priceDecimals,
+  hasFeeder: genesis.feeder.length > 0,
   markets: genesis.markets,
 });
 
@@ -41,6 +45,12 @@ export async function fetchChainSettings(client: Pick<RpcClient, 'call'>): Promi
       client.call('chain_confirmation', {}),
       client.call('chain_retention', {}),
     ]);
+  const open = markets.flatMap((market) => {
+    const newest = market.terms?.at(-1);
+    return newest?.closed ? [] : configOf({ ...market, ...(newest && { params: newest.params }) });
+  });
+  const user = open.find(looksAtLines);
+  const grid = user && (await client.call('market_grid', { market: user.id }));
   return {
     version: Number(version),
     layout,
@@ -48,12 +58,8 @@ export async function fetchChainSettings(client: Pick<RpcClient, 'call'>): Promi
     checkpointMinutes: Number(confirmation.checkpointMinutes),
     nodeRetentionDays: Number(retention.nodeDays),
     noticeDays: Number(notice?.days ?? 0),
-    markets: markets.flatMap((market) => {
-      const newest = market.terms?.at(-1);
-      return newest?.closed
-        ? []
-        : configOf({ ...market, ...(newest && { params: newest.params }) });
-    }),
+    hasFeeder: grid !== undefined && grid.lines.length > 0,
+    markets: open,
   };
 }
 
@@ -144,13 +150,15 @@ function listMissingParams({ id, mechanism, params }: MarketConfig, hasModules: 
   });
 }
 
-function listMissingOfMarket(market: MarketConfig): MissingSetting[] {
+function listMissingOfMarket(market: MarketConfig, hasFeeder: boolean): MissingSetting[] {
   const { id, mechanism, params } = market;
   const modules = Object.keys(listSetupModules(mechanism, NEWEST_VERSION));
   const hasModules = modules.every((name) => params[name as ParamName] === true);
   const hasAuctions = hasTrait(mechanism, 'hasAuctioneers') && params.pricing !== 'internal';
   const lacks = {
     modules: !hasModules,
+    zone: lacksZone(params),
+    feeder: hasTrait(mechanism, 'needsFeeder') && params.security && !hasFeeder,
     graph: hasAuctions && params.edges.length === 0,
   };
   return [
@@ -166,17 +174,17 @@ export function listMissingSettings(chain: ChainSettings): MissingSetting[] {
   const { version, markets } = chain;
   const ofChain = [
     version < NEWEST_VERSION && createMissing('rules'),
-    chain.layout !== 'sheets' && createMissing('sheets', findFirstVersion('layout')),
+    chain.layout !== SETUP_CHAIN.layout && createMissing('sheets', findFirstVersion('layout')),
     chain.checkpointMinutes === 0 &&
       createMissing('countersigning', findFirstVersion('countersigning')),
     chain.noticeDays === 0 &&
       markets.some(takesMeters) &&
       createMissing('leastNotice', findFirstVersion('leastNotice')),
     chain.nodeRetentionDays === 0 && createMissing('retention', findFirstVersion('retention')),
-    chain.priceDecimals < 4 && createMissing('priceDecimals'),
+    chain.priceDecimals < SETUP_CHAIN.priceDecimals && createMissing('priceDecimals'),
   ].filter((one) => one !== false);
   const order: readonly string[] = Object.keys(SETTING_WAYS);
-  return [...ofChain, ...markets.flatMap(listMissingOfMarket)].sort(
+  return [...ofChain, ...markets.flatMap((one) => listMissingOfMarket(one, chain.hasFeeder))].sort(
     (a, b) => order.indexOf(a.name) - order.indexOf(b.name),
   );
 }

@@ -1,9 +1,8 @@
 // Prepares the proposals that give a running chain the settings of a new community.
-import { SETUP_NOTICE_DAYS } from '../../../core/src/leastNotice.js';
 import { NEWEST_VERSION, supports } from '../../../core/src/rules.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
-import { CHECKPOINT_MINUTES } from '../genesis/setupMarket.js';
+import { SETUP_CHAIN } from '../genesis/setupMarket.js';
 import type { Actor, NewTx } from '../signing/submit.js';
 import { changesOf } from './changeList.js';
 import {
@@ -18,11 +17,13 @@ import { listUnreadyPrograms } from './readiness.js';
 import { createTerms } from './terms.js';
 import { planHeight } from './upgradeHeight.js';
 
+const { checkpointMinutes, noticeDays } = SETUP_CHAIN.consensus;
+
 /** The proposals that are the same on every chain. */
 export const SETTING_PROPOSALS = {
-  sheets: { kind: 'layout', body: { market: '', layout: 'sheets' } },
-  countersigning: { kind: 'countersigning', body: { market: '', minutes: CHECKPOINT_MINUTES } },
-  leastNotice: { kind: 'leastNotice', body: { market: '', days: SETUP_NOTICE_DAYS } },
+  sheets: { kind: 'layout', body: { market: '', layout: SETUP_CHAIN.layout } },
+  countersigning: { kind: 'countersigning', body: { market: '', minutes: checkpointMinutes } },
+  leastNotice: { kind: 'leastNotice', body: { market: '', days: noticeDays } },
 } as const;
 
 const KINDS: Partial<Record<SettingName, string>> = {
@@ -34,8 +35,8 @@ const KINDS: Partial<Record<SettingName, string>> = {
 };
 
 /**
- * `ready`: it can be proposed now. `waiting`: once the rules or the programs are newer. `underWay`: a
- * proposal is open, or approved for later. `byHand`: no proposal can be prepared.
+ * `ready`: it can be proposed now. `waiting`: once the rules or the programs are newer.
+ * `underWay`: a proposal is open, or approved for later. `byHand`: no proposal can be prepared.
  */
 export type SettingState = 'ready' | 'waiting' | 'underWay' | 'byHand';
 
