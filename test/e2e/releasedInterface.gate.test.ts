@@ -12,10 +12,11 @@ import { createTempFolder } from '../support/tempFolder.js';
 const TODAY = new URL('../../../docs/reference/', import.meta.url);
 const RELEASE = findLastRelease();
 
-const nameOf = (what: string): string => what.replace(/: (gone|new|.* became .*)$/s, '');
+const covers = (name: string, what: string): boolean =>
+  what.startsWith(`${name}: `) || what.startsWith(`${name} --`);
 
 const listUnstated = (found: readonly string[]): readonly string[] =>
-  found.filter((what) => !BROKEN.some(({ name }) => name === nameOf(what)));
+  found.filter((what) => !BROKEN.some((name) => covers(name, what)));
 
 const read = (page: string): string => readFileSync(fileOf(RELEASE, 'reference', page), 'utf8');
 
@@ -128,10 +129,15 @@ test(`commands print about the examples of ${RELEASE} what they printed then`, a
   assert.deepEqual(listUnstated(await compareExamples()), []);
 });
 
-test('every stated exception is one', async () => {
-  const all = [...PAGES.flatMap(comparePage), ...(await compareExamples())].map(nameOf);
+test('every stated exception is one, and is in the changelog', async () => {
+  const all = [...PAGES.flatMap(comparePage), ...(await compareExamples())];
   assert.deepEqual(
-    BROKEN.filter(({ name }) => !all.includes(name)),
+    BROKEN.filter((name) => !all.some((what) => covers(name, what))),
     [],
   );
+  const [, newest = ''] = readFileSync('CHANGELOG.md', 'utf8').split('\n## ');
+  for (const name of BROKEN) {
+    const word = name.replace(': default', '').split(' ').at(-1);
+    assert.ok(newest.includes(`${word}\``), name);
+  }
 });
