@@ -79,7 +79,7 @@ test('version 5 refuses a chosen price beside tariffs by name', async (t) => {
   assert.match(refusal.message, /^price: .*0\.17.*price=middle/);
   const opening = ['market', 'propose', 'street', '--mechanism', 'metered', '--feed-in', '0.08'];
   const both = ['--retail', '0.3', '--param', TARIFFS, '--param', 'price=0.17'];
-  const key = ['--key', node.file('v1.json')];
+  const key = ['--zone', 'UTC', '--key', node.file('v1.json')];
   assert.equal(await node.refused(...opening, ...both, ...key), 'NOT_SUPPORTED');
   await propose(TARIFFS, 'price=middle');
   assert.deepEqual(findPrices(), [210n, 160n]);

@@ -1,5 +1,5 @@
 // What the commands that found a chain or open a market write without being told, and what they
-// refuse to found. test/e2e/sameSettings.gate.test.ts compares all routes with each other.
+// refuse to found. test/e2e/sameSettings.long.test.ts compares all routes with each other.
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -111,6 +111,7 @@ const REFUSED: ReadonlySet<string> = new Set([
   ...['sharing adopt', 'sharing abandon', 'books reissue'],
   ...['meter gateway', 'meter simulate', 'meter try'],
   ...['data bills', 'statement', 'upgrade propose', 'upgrade prepare', 'upgrade install'],
+  'upgrade settings',
   'sim opendss install',
   'tx',
   'approve',

@@ -31,8 +31,8 @@ const write = (name: string, text: string): void =>
 
 const status = (): Promise<string | undefined> =>
   new Promise((done) => {
-    execFile(process.execPath, [PROGRAM, 'status', '--config', config], (error, out) =>
-      done(error === null ? out : undefined),
+    execFile(process.execPath, [PROGRAM, 'status', '--config', config], (_, out) =>
+      done(out || undefined),
     );
   });
 

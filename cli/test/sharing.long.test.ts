@@ -65,10 +65,7 @@ test('own-netting: each direction is a point of its own', async (t) => {
     bills.map(({ boughtMicroKwh, soldMicroKwh }) => `${boughtMicroKwh} ${soldMicroKwh}`),
     ['300000 600000', '300000 0'],
   );
-  assert.deepEqual(findings.map(describeFinding), [
-    'consumption: 2025-03-30T13:00+02:00',
-    'generation: 2025-03-30T13:00+02:00',
-  ]);
+  assert.deepEqual(findings, []);
 });
 
 test('a replaced value corrects every affected member once, at the old prices', async (t) => {
@@ -84,9 +81,12 @@ test('a replaced value corrects every affected member once, at the old prices', 
   community.import({ day: DAY_1, point: 'flatC', kwh: { 12: '30' }, version: LATER });
   assert.deepEqual(readStatus(register).pendingCorrections, [{ day: DAY_1, points: ['flatC'] }]);
   assert.match((await community.audit()).unchecked.join(), /await their correction/);
-  const dearer = community.write(FLAT_TARIFF.replace('0.20', '0.40'), 'toml');
+  const dearer = community.write(
+    FLAT_TARIFF.replace('0.20', '0.40').replace(/\d+-\d+-\d+/, DAY_2),
+    'toml',
+  );
   const key = ['--key', node.file('centre.json')];
-  assert.equal((await node.json('sharing', 'tariff', dearer, ...key)).closedUntil, DAY_1);
+  assert.equal((await node.json('sharing', 'tariff', dearer, ...key)).isNew, true);
   assert.equal((await node.json('sharing', 'tariff', dearer, ...key)).isNew, false);
   const dear = ['M1 invoice -100', 'M2 invoice 200', 'M3 invoice 200'];
   const corrected = [...dear, 'M2 correction 50', 'M3 correction -50'];
@@ -180,7 +180,7 @@ test('the commands publish an index, preview, close and write the table', async 
     preview.days.map(({ id, sharedMicroKwh }) => [id, sharedMicroKwh]),
     [['flatC', 5_000_000n]],
   );
-  const close = ['sharing', 'close', '--month', '2025-03', ...key];
+  const close = ['sharing', 'close', '--month', '2025-03', '--allow-no-address', ...key];
   assert.equal(await node.refused(...close), 'NOT_FOUND');
   const publish = (price: string, ...hours: readonly number[]) => {
     const rows = hours.map((hour) => `${DAY_3}T${hour}:00+02:00,${price}\n`);

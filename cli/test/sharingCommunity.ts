@@ -143,6 +143,7 @@ export class SharingCommunity {
       to,
       allowNoAddress: true,
       allowExposure: true,
+      allowUnusualPrices: true,
       ...more,
     });
     releaseHeld(this.register);

@@ -141,17 +141,6 @@ test('a difference accepted on an open day returns only if the billed share chan
   await assert.rejects(community.close(DAY_4), /7\.5 kWh, booked 6 kWh/);
 });
 
-test('without the setting, late differences are reported and stop nothing', async (t) => {
-  const community = await closeFirstDay(t, {});
-  community.import(...createShares(6, '10', '6'));
-  const report = await community.close(DAY_2);
-  assert.deepEqual(
-    [report.outcome, listFigures(report), listFindings(report)],
-    ['closed', ['M2 5 6'], ['partial shopC 24']],
-  );
-  assert.deepEqual((await community.close(DAY_3)).differences, []);
-});
-
 test('fractions above the whole do not block the correction of a closed day', async (t) => {
   const members = POINTS.map((id) => [{ id, fractionPpm: id === 'roofG' ? 0n : 600_000n }]);
   const community = await closeFirstDay(t, { members, ...LIKE_SETUP });

@@ -32,7 +32,6 @@ import { parseDay } from '../../bills/src/sharing/calendar.js';
 import { readTariffFile } from '../../formats/src/prices/tariffFile.js';
 import { listForgeries, OTHER_IBAN, OTHER_SEAL } from './forgeries.js';
 import { changeDocument, rewritePdf, SealedCommunity, TARIFF } from './sealedCommunity.js';
-import { changeSettings } from '../../community/src/register/settingTable.js';
 
 const community = await SealedCommunity.start();
 const { base, office } = community;
@@ -155,9 +154,9 @@ test('arrears and a set-off lower no verdict, and the carried balance is named',
   const own = await SealedCommunity.start();
   t.after(() => own.base.stop());
   const { register } = own.base;
-  changeSettings(register, { netsDocuments: true });
-  for (const { document, member } of listDocuments(register))
-    if (member === 2) bookByHand(register, { number: document.number, kind: 'cash' });
+  for (const { document, member, openCents } of listDocuments(register))
+    if (member === 2 && openCents !== 0n)
+      bookByHand(register, { number: document.number, kind: 'cash' });
   await own.close('2025-04-03');
   const describe = async (printable: Printable): Promise<string> => {
     const { code, out } = await own.verify(await renderPdf(printable));
@@ -307,7 +306,9 @@ test('a cancellation and a reissue are valid, and a free line is partly verified
   const preview = await node.run([...close, '--key', node.file('centre.json')]);
   assert.match(preview.out, /^Shared .* kWh; invoices .*, corrections .*, fees 6\.00 EUR\.$/m);
   await community.close('2025-04-05');
-  const fees = (await community.print(4)).find((one) => one.document.source === 'fees');
+  const fees = (await community.print(4)).find((one) =>
+    one.document.lines.some(({ text }) => text === 'Key'),
+  );
   const { code, out } = await verify(fees as Printable, '--json');
   assert.deepEqual([code, JSON.parse(out).verdict], ['PARTLY_VERIFIED', 'partly-verified']);
   const elsewhere = { community: { ...document.community, iban: OTHER_IBAN } };

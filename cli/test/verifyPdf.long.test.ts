@@ -300,7 +300,7 @@ test('a prepaid invoice proves what was settled, and names the added lines', asy
     const centre = await openActor({ dir: node.dir, key: node.file('centre.json') });
     const office = { register, client: centre.client, openCentre: async () => centre } as Office;
     writeTerms(register, { vatPercent: '19', creditVatPercent: '19' });
-    await closeBilling(office, { to: '1970-01-01' });
+    await closeBilling(office, { to: '1970-01-01', allowNoAddress: true });
     releaseHeld(register);
     assert.equal(await sealDocuments(office), undefined);
     const printer = await openPrinter(office, 1);

@@ -74,6 +74,7 @@ test('a month that lacks values is reported only once it is late, and only once'
     ...[namePoint(n), n === 1 ? 'generation' : 'consumption', TO],
   ]);
   await site.call('settings_save', COMMUNITY);
+  await site.call('recovery_newCode', {});
   const upload = site.upload('members.csv', [head, ...rows].join('\n'));
   await site.call('members_importList', { upload, mayChangePayment: true });
   await site.call('tariffs_publish', { upload: site.upload('tariff.toml', TARIFF) });

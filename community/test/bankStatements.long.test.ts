@@ -21,6 +21,7 @@ import { readBalance, readOpenCents } from '../src/ledger/balances.js';
 import { openItem } from '../src/ledger/post.js';
 import { eraseMember } from '../src/office/erase.js';
 import { exportMember } from '../src/office/exportMember.js';
+import { trustDate } from '../../cli/test/registerFolder.js';
 import {
   addDocument,
   addPayer,
@@ -63,7 +64,7 @@ for (const id of ['BANK-000000001', undefined])
     assert.deepEqual(bank.readFile(zipSync({ 'a.xml': xml, 'b.xml': xml })), { known: 4 });
     const row = `19.05.2025;${reference} thanks;10,00\n`;
     const csv = `Datum;Text;Betrag\n${row}${row}20.05.2025;rent;-7,00\n`;
-    assert.deepEqual(bank.readFile(csv), { known: 2, unmatched: 1 });
+    assert.deepEqual(bank.readFile(csv, {}), { known: 2, unmatched: 1 });
     assert.deepEqual(bank.listOpen(number), [3000n]);
   });
 
@@ -305,6 +306,7 @@ test("erasure and retention remove payers' details, and nothing books again", (t
     JSON.stringify(['entries', 'orders'].map((name) => register.all(`SELECT * FROM bank_${name}`)));
   assert.doesNotMatch(dump(), new RegExp(`Holder|Member|present|MANDATE|${member.iban}`));
   bank.nowMs = Date.parse('2060-01-01');
+  trustDate(register);
   register.transact(() => undefined);
   const open = register.all<{ id: number; state: string }>('SELECT id, state FROM bank_entries');
   assert.deepEqual(

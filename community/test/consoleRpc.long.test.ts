@@ -139,7 +139,8 @@ test('a script imports and closes twice with the same keys, and all happens once
 });
 
 test('a debit file can be asked for and fetched again, and stays one collection', async () => {
-  const create = () => succeed('bank_file_create', { kind: 'debit' }, withKey('debit'));
+  const wish = { kind: 'debit', waitsForNotice: false };
+  const create = () => succeed('bank_file_create', wish, withKey('debit'));
   const [{ id }, again] = await Promise.all([create(), create()]);
   assert.equal(again.id, id);
   const texts = new Set<string>();

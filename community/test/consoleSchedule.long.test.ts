@@ -72,7 +72,7 @@ test("a new community's command asks for a missing address, and is logged", asyn
   await site.useOffice(({ register }) => {
     recordRestore(register);
   });
-  await close('--to', `${YEAR}-06-03`);
+  await close('--to', `${YEAR}-06-03`, '--allow-no-address');
   assert.match((await listNumbers(3))[0] ?? '', /^[A-Z]{6}-RE\d{4}0001$/);
 });
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { trustDate } from '../../cli/test/registerFolder.js';
 import { referenceOf } from '../../bills/src/payment/reference.js';
 import { createCommunity, formatCurve, formatExport } from '../../cli/test/importCommunity.js';
 import { parseAccount } from '../../core/src/ids.js';
@@ -134,6 +135,7 @@ test('a waiting copy is kept for three whole months', { skip }, async (t) => {
     ['2025-10-01', 0],
   ] as const) {
     books.nowMs = Date.parse(day);
+    trustDate(register);
     applyRetention(register);
     assert.deepEqual([countCopies(register), listWaiting(register).length], [count, count]);
   }

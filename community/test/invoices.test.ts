@@ -44,7 +44,7 @@ test('a bill becomes an invoice and a credit note, with VAT by status', async (t
   assert.deepEqual(
     documents.map((one) => [one.number, one.side, one.netCents, one.grossCents, one.payment.means]),
     [
-      ['1-0001', 'charges', 10n, 12n, 'transfer'],
+      ['1-0001', 'charges', 10n, 12n, 'none'],
       ['1-0001-C', 'credits', -100n, -120n, 'payout'],
       ['1-0002', 'charges', 110n, 132n, 'transfer'],
       ['1-0003', 'charges', 110n, 132n, 'transfer'],
@@ -101,10 +101,10 @@ test('a correction names what it corrects, and arrears are shown but not added',
     listDocumentRows(register, { run: 1 }).map(
       ({ state, correctedBy }) => `${state} ${correctedBy}`,
     ),
-    ['closed ', 'closed ', 'closed 2-0004', 'corrected 2-0005'],
+    ['paid ', 'closed ', 'closed 2-0004', 'corrected 2-0005'],
   );
   const { runs, next } = await readBillingStatus(office);
-  assert.deepEqual([runs[1]?.toCollectCents, runs[1]?.toPayOutCents], [144n, 100n]);
+  assert.deepEqual([runs[1]?.toCollectCents, runs[1]?.toPayOutCents], [132n, 76n]);
   assert.deepEqual(next, { month: '2025-04', from: '2025-04-01', to: '2025-04-30', isOver: true });
 });
 
@@ -138,7 +138,10 @@ test('a preview works in the middle of a month, with gaps, and changes nothing',
     ['', 'credits', 2, undefined],
   );
   await assert.rejects(closeBilling(office, month), { code: 'USAGE', message: /not over/ });
-  await assert.rejects(closeBilling(office, { to: '2026-01-14' }), /have no name: M3/);
+  await assert.rejects(
+    closeBilling(office, { to: '2026-01-14', allowNoAddress: true }),
+    /have no name: M3/,
+  );
   assert.deepEqual(dump(), before);
 });
 
@@ -172,7 +175,10 @@ test('others can write to the register during a preview', async (t) => {
 test('a run whose backup failed is closed, and nobody gets its documents', async (t) => {
   const { community, register, office } = await startCommunity(t);
   community.import(...createDay(DAY_1));
-  const { stage, documents, backupError } = await closeBilling(office, { to: DAY_1 });
+  const { stage, documents, backupError } = await closeBilling(office, {
+    to: DAY_1,
+    allowNoAddress: true,
+  });
   assert.deepEqual([stage, documents], ['closed', 4]);
   assert.match(backupError ? formatEnglish(backupError) : '', /node\.toml/);
   assert.deepEqual(listDocuments(register), []);
@@ -209,7 +215,9 @@ test('documents are exported, outlive an erasure without their proof, and expire
   };
   const settle = ({ document }: typeof stored): void =>
     bookByHand(register, { number: document.number, kind: 'cash' });
-  for (const other of listDocuments(register)) if (other.member !== 2) settle(other);
+  // The roof's invoice is set off against its credit note.
+  for (const other of listDocuments(register))
+    if (other.member !== 2 && other.document.payment.means !== 'none') settle(other);
   assert.deepEqual(expire(), ['1-0002'], 'an open invoice stays');
   settle(stored);
   assert.deepEqual(expire(), []);

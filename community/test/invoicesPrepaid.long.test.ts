@@ -30,7 +30,7 @@ import { createReport } from '../src/reports/report.js';
 import { openActor } from '../../operator/src/signing/submit.js';
 import { amountsBy } from '../../core/src/totals.js';
 
-const FIRST_DAY = { to: '1970-01-01' };
+const FIRST_DAY = { to: '1970-01-01', allowNoAddress: true };
 
 async function start(t: TestContext, more?: CleanOptions) {
   const registers: { close(): void }[] = [];

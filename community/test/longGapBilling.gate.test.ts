@@ -105,7 +105,7 @@ test('the correction of a long gap is shown, invoiced and verified', async (t) =
   endHour(1n, { ann: 3000n, bob: 100n });
   endHour(2n, { ann: 4000n, bob: 200n });
   for (let hour = 3n; hour < 50n; hour++) endHour(hour, { bob: 100n * hour });
-  await closeBilling(office, { to: '1970-01-01' });
+  await closeBilling(office, { to: '1970-01-01', allowNoAddress: true });
   assert.match(
     await run('meter', 'gaps', ann),
     /billed +4\d kWh .*\n.*the next reading or a meter/,
@@ -123,9 +123,11 @@ test('the correction of a long gap is shown, invoiced and verified', async (t) =
   assert.equal(correction?.money, 13_110_000n);
 
   advance(31n * 24n * HOUR + HOUR);
-  await assert.rejects(closeBilling(office, { month: '1970-01' }), { code: 'NOT_READY' });
+  await assert.rejects(closeBilling(office, { month: '1970-01', allowNoAddress: true }), {
+    code: 'NOT_READY',
+  });
   advance(32n * 24n * HOUR + HOUR);
-  await closeBilling(office, { month: '1970-01' });
+  await closeBilling(office, { month: '1970-01', allowNoAddress: true });
   releaseHeld(register);
   const own = listDocuments(register).filter(({ document }) => document.member.name === 'Member 1');
   assert.deepEqual(

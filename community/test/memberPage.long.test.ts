@@ -41,8 +41,10 @@ import { copyFolder } from '../../test/support/copyFolder.js';
 import { until } from '../../test/support/until.js';
 import { startTestConsole, type TestConsole } from './console.js';
 
-/** The points of members 1 to 4. The last one joins later, and never reports. */
-const POINTS = ['ONE', 'TWO', 'ROOFG', 'SILENT'];
+/** They draw only at night. With them, some sums are public. */
+const HEATERS = ['HEATER1', 'HEATER2', 'HEATER3'];
+/** The points of the members. The fourth joins later, and never reports. */
+const POINTS = ['ONE', 'TWO', 'ROOFG', 'SILENT', ...HEATERS];
 const MARCH = ['2025-03-25', '2025-03-31'] as const;
 const APRIL = ['2025-04-01', '2025-04-02'] as const;
 const APRIL_3_MS = Date.UTC(2025, 3, 2, 22);
@@ -67,6 +69,7 @@ async function importDays([from, to]: readonly [string, string], morningKwh = '1
       { day: formatDay(day), point: 'ONE', kwh: { 8: morningKwh, 12: '2', 20: '1' } },
       { day: formatDay(day), point: 'TWO', kwh: { 8: '2' } },
       { day: formatDay(day), point: 'ROOFG', kwh: { 8: '1', 11: '5', 12: '5', 13: '5', 14: '5' } },
+      ...HEATERS.map((point) => ({ day: formatDay(day), point, kwh: { 4: '2' } })),
     );
   const file = writeFile(`${from}-${morningKwh}.csv`, formatRows(rows, HOUR_MS));
   await site.useOffice(({ register }) =>

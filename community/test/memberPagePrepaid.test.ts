@@ -89,7 +89,7 @@ test('a prepaid member sees their energy, balance and prices, and a sealed invoi
   assert.deepEqual([year.buckets.length, year.total?.importWh], [1, 4500]);
   assert.deepEqual(await call('member_spare', {}), { hint: undefined });
 
-  await closePrepaidRun(context, { to: DAY });
+  await closePrepaidRun(context, { to: DAY, allowNoAddress: true });
   assert.deepEqual((await call('member_home', {})).invoices, [], 'it waits for a backup');
   register.transact(() => releaseHeld(register));
   const { balance, prices, meters, invoices } = await call('member_home', {});

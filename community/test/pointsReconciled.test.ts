@@ -43,7 +43,7 @@ test('a close posts the balances of the genesis file and the grants', async (t) 
   const before = await comparePoints(office);
   const grants = before.differences.find(({ kind }) => kind === 'grants')?.cents ?? 0n;
   assert.ok(!before.isAgreed && grants < 0n);
-  await closeBilling(office, { to: '1970-01-01' });
+  await closeBilling(office, { to: '1970-01-01', allowNoAddress: true });
   assert.equal(readBalance(office.register, 'writeOffs'), -grants);
   const after = await comparePoints(office);
   assert.ok(

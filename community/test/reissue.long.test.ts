@@ -356,7 +356,7 @@ test('a reissue that has billed all changes leaves no correction pending', async
   for (const change of changes) {
     await change();
     assert.notEqual(findPendingCorrection(register, A), undefined);
-    await site.reissue({ run: 1 });
+    await site.reissue({ run: 1, includesUnchanged: true });
     assert.equal(findPendingCorrection(register, A), undefined);
   }
   moveOut(register, { id: A, day: DAY_1 });

@@ -289,9 +289,6 @@ test('every report and export names a missing bank statement, until it is read',
     String((await bankRoutes.bank_journal.run(office as never, wish)).bytes);
   const gap = /is missing between 1 April 2025 and 3 April 2025/;
   const balances = /308\.79.*296\.79.*12\.00/s;
-  assert.match(await print('reports_annual'), gap);
-  assert.doesNotMatch(await exportJournal(), gap);
-
   await assert.rejects(print('reports_annual'), { code: 'NOT_READY' });
   const { caveats } = await reportsRoutes.reports_get.run(office as never, wish);
   for (const text of [await print('reports_annual', true), await exportJournal(), caveats.join()])

@@ -20,6 +20,7 @@ import { root, startBusbar, startSetUp } from './setupRun.js';
 import { homePaths } from '../../home/src/folder/paths.js';
 import type { HomeStatus } from '../../home/src/run/status.js';
 import { askRunning } from '../../home/src/serve/door.js';
+import { keepBackup } from './wholeBackup.js';
 import { copyFolder } from '../../test/support/copyFolder.js';
 
 const EURO = 10_000_000n;
@@ -122,13 +123,13 @@ test('a restore asks the homes, says what is lost, and moves no money twice', as
   await awaitBalance(50);
   await run('home', 'payout', '20', ...HOME);
   await until('the request', async () => (await old.call('bank_requests', {})).count === 1);
-  await run('backup', requested, '--dir', old.dir);
+  await keepBackup(old.dir, requested);
   await old.call('bank_requests_accept', {});
   const [payout] = await old.call('bank_items', {});
   const transfer = { amount: '-20.00', text: payout?.number ?? '', id: 'PAYOUT-0001', date };
   await awaitBalance(30);
   await old.halt();
-  await run('backup', newest, '--dir', old.dir);
+  await keepBackup(old.dir, newest);
   rmSync(old.dir, { recursive: true });
 
   // All blocks, and a register from before the home joined.

@@ -45,7 +45,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     /return \{ ...printed, documents,/,
     '$& balanceCents: sumCents(documents),',
   ],
-  'correction-in-own-pdf': ['letters/issue', /encloses && /, 'false && '],
+  'correction-in-own-pdf': ['letters/issue', /needsOwnPdf\(document\) \?/, 'true ?'],
   'change-not-told': ['letters/told', /return unannounced.length > 0/, 'return false'],
   'file-takes-one-run': ['bank/sepa', /addressees\?.has\(open.member\) === true/, 'false'],
   'fee-unproved': ['billing/seals', /await publishFees\(office\);/, ''],

@@ -82,7 +82,9 @@ const BANK_STEPS: Record<string, Step> = {
   async transfer(books, random) {
     const debt = await pickDebt(books, random);
     const { id, name, iban } = debt?.payer ?? random.pick(books.members);
-    const owed = debt?.cents ?? 700n;
+    // From an account that is remembered for another member, the amount of a fee would be theirs.
+    const paysForOther = 'SELECT 1 FROM bank_rules WHERE isAccepted AND iban = ? AND member <> ?';
+    const owed = debt?.cents ?? (books.site.register.get(paysForOther, iban, id) ? 703n : 700n);
     const cents = random.pick([owed, owed, owed + 1000n, owed / 2n + 1n]);
     const text = random.pick([debt?.reference, debt && `Invoice ${debt.number}`]) ?? 'Electricity';
     const payment = { cents, name, iban, text: random.chance(0.3) ? 'Electricity' : text };

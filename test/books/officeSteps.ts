@@ -190,6 +190,7 @@ export const RARE_STEPS: Record<string, Step> = {
     await site.call('tokens_create', { name, scopes: ['read'], days: 30 });
     await site.call('tokens_revoke', { name });
     await site.call('backups_disks', {});
+    await site.attempt('recovery_turnOff', {}, ['CONFLICT']);
     await site.call('backups_setEncryption', await site.call('recovery_newCode', {}));
     await site.call('backups_setFolder', { folder: dirname(site.register.dir) });
     await site.call('settings_previewTasks', {});

@@ -68,7 +68,8 @@ class Hook {
     const place = relative(this.#folder, resolve(path))
       .replace(/^(centre|standby|validator-\d+)\//, '')
       // What has its name only once it is whole: one file in it is as good as another.
-      .replace(/\.part\/.*/, '.part/*');
+      .replace(/\.part\/.*/, '.part/*')
+      .replace(/\.[0-9a-f]{6,}\.part$/, '.N.part');
     return place === '' ? 'the folder around' : place.replaceAll(/\d+/g, 'N');
   }
 

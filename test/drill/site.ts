@@ -1,6 +1,7 @@
 // A community of the drill: its machines, and the console at which its operator works.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SetUpReport } from '../../cli/src/setup/report.js';
 import type { ParamsOf, ResultOf, RouteName } from '../../community/src/console/routeTable.js';
@@ -51,6 +52,7 @@ export class Site {
     const report = await this.centre.setUp<SetUpReport>('setup', ...flags);
     this.recoveryCode = report.recoveryCode ?? assert.fail('setup shows no recovery code');
     await this.openConsole(report);
+    mkdirSync(this.backups);
     await this.console.call('backups_setFolder', { folder: this.backups, code: this.recoveryCode });
   }
 

@@ -30,7 +30,7 @@ test(`three years from seed ${SECOND_SEED} agree with the model`, () =>
   play('--from', `${SECOND_SEED}`, '--seeds', '3'));
 
 test('the numbers of an abandoned run are used again after it had set off a credit', () =>
-  play('--silent', '--from', '342', '--seeds', '1', '--by-member', 'off'));
+  play('--silent', '--from', '342', '--seeds', '1'));
 
 test('six years with restores charge each member once, and book each payment once', () =>
   play('--restores', '--seeds', '6'));
@@ -45,7 +45,7 @@ const FOUND_AFTER_RESTORES = {
   841044: 'a kept file is read although its adopted items are set off',
 };
 test('the years that once failed after a restore agree with the model', () =>
-  play('--silent', '--restores', '--by-member', 'off', ...Object.keys(FOUND_AFTER_RESTORES)));
+  play('--silent', '--restores', ...Object.keys(FOUND_AFTER_RESTORES)));
 
 test('a lost order that also lists a known invoice is not booked on that invoice', () =>
-  play('--silent', '--restores', '--from', '770200', '--seeds', '1', '--by-member', 'on'));
+  play('--silent', '--restores', '--from', '770200', '--seeds', '1'));

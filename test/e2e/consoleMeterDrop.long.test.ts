@@ -239,19 +239,6 @@ step('a member list is sent to its view, imported there and withdrawn', async ()
   assert.equal(await count(), files.MEMBERS);
 });
 
-step('the questions can be turned off', async () => {
-  await view.goTo('Settings');
-  const billing = view.findSection('Billing');
-  await billing.getByLabel('Ask before importing doubtful data').uncheck();
-  await press('Save');
-  await see('Saved.');
-  await view.importReport(
-    'high.csv',
-    `${PLAIN}${DAY}T23:00Z,${files.namePoint(7)},consumption,900,15\n`,
-  );
-  assert.deepEqual(view.faults, []);
-});
-
 step('an unreadable meter file is explained in German', async () => {
   view.page = await browser.newPage({ locale: 'de' });
   const { page } = view;

@@ -47,7 +47,7 @@ test("the console bills the DSO's shares, or asks", { skip: noBrowser }, async (
   await page.goto(`${site.url}console/#/billing`);
   await page.getByRole('button', { name: 'Show the preview' }).click();
   await page.getByRole('row', { name: /Member 1.*9\.600.kWh.4\.800.kWh/ }).waitFor();
-  assert.ok(booked.findings.some(({ kind }) => kind === 'exposed'));
+  assert.ok(booked.findings.every(({ kind }) => kind !== 'exposed'));
   const warnings = page.locator('.decisions > li');
   assert.deepEqual(await warnings.getByRole('link').allInnerTexts(), [
     'Go to the settings',

@@ -217,7 +217,12 @@ test('a neighbour keeps its key when it starts over, and joins', { skip }, async
     homes.address = homes.listen ?? '';
   });
   const backUp = ['backup', backupFile, '--dir', join(centre.dir, 'community')];
-  await promisify(execFile)(process.execPath, [PROGRAM, ...backUp]);
+  await promisify(execFile)(process.execPath, [
+    PROGRAM,
+    ...backUp,
+    '--recovery-code',
+    recoveryCode,
+  ]);
   const { port } = (await callConsole('neighbours_list')).address;
   const { text } = await callConsole('neighbours_invite', {
     name: 'Shed',

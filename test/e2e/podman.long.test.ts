@@ -79,8 +79,8 @@ test('a community is founded through the published port, as the user node', { sk
   const code = /Sign-in code: (\S+)/.exec(await machine.podman('logs', 'my-busbar'))?.[1];
   signedIn.push('--oauth2-bearer', (await call('claim', { code })).token);
   const place = { name: 'Oak Street', country: 'AT', zone: 'Europe/Vienna' };
-  await call('found', { ...place, market: 'sharing', price: '0.12', backups: '/backup' });
-  const { recoveryCode } = (await call('state')).progress.review;
+  const answers = { ...place, market: 'sharing', price: '0.12', backups: '/backup' };
+  const { recoveryCode } = (await call('found', answers)).review;
   await call('confirmFounding', { recoveryCode });
   await waitFor('the founding ends', () => call('finish'));
   assert.match(await machine.podman('logs', 'my-busbar'), /"signatures":"module"/);

@@ -117,7 +117,7 @@ for (const release of releases().filter((one) => listArchives(one, 'handBuilt').
     community.setClock(Date.parse('2026-05-06T08:00:00Z'));
     await openConsole(community, nodes);
     const { site } = community;
-    assert.deepEqual(missing(recorded.answers, await community.describe(), false), []);
+    assert.deepEqual(await community.listChanges(recorded.answers), []);
     writeFileSync(join(parent, 'may.csv'), formatReport('2026-05-01', 3));
     await community.run('import', 'may.csv', '--dir', dir);
     await community.run('sharing', 'close', '--to', '2026-05-03', '--dir', dir);

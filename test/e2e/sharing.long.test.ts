@@ -82,9 +82,11 @@ async function setUp(): Promise<void> {
   await run(['import', write('values.csv', formatRows(rows, 900_000))]);
 }
 
+const CLOSE = ['sharing', 'close', '--to', DAY, '--allow-no-address'];
+
 /** Kills a close once its first commitments are on the chain; two more blocks lie ahead of it. */
 async function killClose(): Promise<void> {
-  const args = [PROGRAM, 'sharing', 'close', '--to', DAY, '--dir', net.dir];
+  const args = [PROGRAM, ...CLOSE, '--dir', net.dir];
   const child = spawn(process.execPath, args, { stdio: 'ignore' });
   const ended = once(child, 'exit');
   try {
@@ -126,7 +128,7 @@ test(
   reporting(net)(async () => {
     await setUp();
     await killClose();
-    const closed = await run(['sharing', 'close', '--to', DAY]);
+    const closed = await run(CLOSE);
     assert.deepEqual([closed.run, closed.sharedMicroKwh], [1, '1000000']);
     assert.equal(await verifyBills('bills'), 4);
     const { secret } = await useRegister(net.dir, (one) => selectMember(one, MARKED.point));

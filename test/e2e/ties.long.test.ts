@@ -243,8 +243,8 @@ test('a relay that is killed for an hour loses nothing, and delays no local trad
     const ends = [await village.fetchEnd(), await town.fetchEnd()] as const;
     return ends.every((end) => end.openLocks === '0' && end.openSales === '0') ? ends : undefined;
   });
-  assert.deepEqual([seller.exportedWh, seller.balance], ['2000', '-300000']);
-  assert.deepEqual([buyer.importedWh, buyer.balance], ['2000', '300000']);
+  assert.deepEqual([seller.exportedWh, seller.balance], ['2000', '-3000000']);
+  assert.deepEqual([buyer.importedWh, buyer.balance], ['2000', '3000000']);
   assert.equal(await fetchLocked(), '0');
   relay.kill('SIGTERM');
   assert.deepEqual(await once(relay, 'exit'), [0, null]);

@@ -53,6 +53,10 @@ export interface Recorded {
   readonly recoveryCode?: string;
 }
 
+interface Described {
+  readonly bank: Readonly<Record<'receivable' | 'payable', { readonly cents: string }>>;
+}
+
 /** The environment in which a process follows the clock that `writeClock` keeps in `file`. */
 export const createClockEnv = (file: string): NodeJS.ProcessEnv => ({
   NODE_OPTIONS: FOLLOW_CLOCK,
@@ -234,9 +238,25 @@ export class Community {
     return JSON.parse(text);
   }
 
+  /**
+   * Compares `describe` with a recording. Without billing by member, a release counted a member's
+   * invoice and credit note apart, so only the difference of the two sums is the same.
+   */
+  async listChanges(answers: unknown): Promise<readonly string[]> {
+    const now = await this.describe();
+    const [before, after] = [answers, now].map((one) => {
+      const { receivable, payable } = (one as Described).bank;
+      return BigInt(receivable.cents) - BigInt(payable.cents);
+    });
+    assert.equal(after, before, 'what members owe, less what they are owed');
+    const changes = missing(answers, now, false);
+    const isByMember = changes.every((change) => !change.startsWith('.bank.payable.'));
+    return changes.filter((change) => isByMember || !/^\.bank\.(receiv|pay)able\./.test(change));
+  }
+
   /** A restore holds bank files, and marks unsent mail as uncertain (operators/invoices.md). */
   async assertRestored({ answers }: Recorded): Promise<void> {
-    const changes = missing(answers, await this.describe(), false);
+    const changes = await this.listChanges(answers);
     assert.deepEqual(
       changes.filter((change) => !UNSENT_MAIL.test(change)),
       ['.bank.isHeld: false became true'],

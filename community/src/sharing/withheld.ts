@@ -7,7 +7,7 @@ import {
   hashWithheld,
   parseReferences,
 } from '../../../bills/src/sharing/withheld.js';
-import { least } from '../../../core/src/amount.js';
+import { largest, least } from '../../../core/src/amount.js';
 import { toHex } from '../../../core/src/bytes.js';
 import { encodeWire } from '../../../core/src/codec/codec.js';
 import { sha256 } from '../../../core/src/hash.js';
@@ -127,9 +127,9 @@ function computeCoverage({ register, settings }: Books, run: Run): number[] {
     }
   }
   return hours.map(({ consumption, generation }) =>
-    consumption === 0n
-      ? 0
-      : Number(least((generation * BigInt(COVERAGE_STEPS)) / consumption, BigInt(MAX_COVERAGE))),
+    Number(
+      least((generation * BigInt(COVERAGE_STEPS)) / largest(consumption, 1n), BigInt(MAX_COVERAGE)),
+    ),
   );
 }
 

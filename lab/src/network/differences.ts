@@ -1,5 +1,5 @@
 // Everything in which the chains of `busbar dev` and `busbar/testing` differ from a new community.
-// docs/developers/test-a-program.md states this list, and test/e2e/sameSettings.gate.test.ts holds
+// docs/developers/test-a-program.md states this list, and test/e2e/sameSettings.long.test.ts holds
 // both kinds of chain to it.
 import { type Mechanism, OFFSETS } from '../../../core/src/markets.js';
 

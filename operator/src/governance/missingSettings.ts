@@ -7,7 +7,7 @@ import {
   type MarketConfig,
   type ParamName,
 } from '../../../core/src/markets.js';
-import { hasTrait, takesMeters } from '../../../core/src/mechanismTraits.js';
+import { hasTrait } from '../../../core/src/mechanismTraits.js';
 import { findFirstVersion, NEWEST_VERSION, supports } from '../../../core/src/rules.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
@@ -177,9 +177,7 @@ export function listMissingSettings(chain: ChainSettings): MissingSetting[] {
     chain.layout !== SETUP_CHAIN.layout && createMissing('sheets', findFirstVersion('layout')),
     chain.checkpointMinutes === 0 &&
       createMissing('countersigning', findFirstVersion('countersigning')),
-    chain.noticeDays === 0 &&
-      markets.some(takesMeters) &&
-      createMissing('leastNotice', findFirstVersion('leastNotice')),
+    chain.noticeDays === 0 && createMissing('leastNotice', findFirstVersion('leastNotice')),
     chain.nodeRetentionDays === 0 && createMissing('retention', findFirstVersion('retention')),
     chain.priceDecimals < SETUP_CHAIN.priceDecimals && createMissing('priceDecimals'),
   ].filter((one) => one !== false);

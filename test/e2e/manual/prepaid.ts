@@ -172,10 +172,9 @@ export async function changeMarkets(centre: Computer): Promise<void> {
   await propose(centre, 'dso-program: appoint grid');
   await propose(centre, 'dso-program: grid feeder');
   await propose(centre, 'dso-program: market propose', { street: 'hill' });
-  // A new community has the newest rules and layout, so both proposals are refused.
+  // A new community has the newest rules and settings.
   await centre.type('upgrade: upgrade propose', /the newest/, { status: 2 });
-  await centre.type('upgrade: upgrade layout', /already/, { status: 1 });
-  await centre.type('upgrade: chain_parameters', /sheets/);
+  await centre.type('upgrade: upgrade settings', /every setting/);
   await propose(centre, 'validators: elect quarter');
   await centre.type('validators: validator election', /A term lasts 2190 h/);
 }

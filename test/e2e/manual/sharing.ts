@@ -77,7 +77,7 @@ export async function billMonth(centre: Computer): Promise<void> {
     url,
     token: readFileSync(join(centre.home, 'token'), 'utf8').trim(),
   });
-  assert.deepEqual((await monitor.call('session_get', {})).scopes, ['read']);
+  await assert.rejects(monitor.call('session_get', {}), /lacks the scope read/);
 }
 
 export async function losePassword(centre: Computer): Promise<void> {

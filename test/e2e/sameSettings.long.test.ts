@@ -1,10 +1,11 @@
 // A chain has the same settings by whichever route it is founded. Only `busbar dev` and
-// `busbar/testing` differ, by their named list.
+// `busbar/testing` differ, by their named list. An older community gets them by its tasks.
+// The gate runs: /metered market|sharing market|communities.sharing of a219cf1/
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import * as genesis from '../../cli/src/commands/genesis.js';
 import * as grid from '../../cli/src/commands/grid.js';
@@ -22,17 +23,29 @@ import type { TestMarket } from '../../lab/src/testing/types.js';
 import { MARKETS } from '../../launcher/src/setup/answers.js';
 import { createCommunity, SCRYPT_N } from '../../launcher/src/setup/create.js';
 import { USUAL_PORTS } from '../../launcher/src/setup/ports.js';
+import { formatEnglish } from '../../messages/src/explainedError.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { usesFeeder } from '../../operator/src/genesis/newMarket.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { person } from '../../state/test/harness.js';
+import { noBrowser, openBrowser } from '../browser.js';
+import type { Community } from '../released/community.js';
+import { listArchives, releases } from '../released/stored.js';
 import { createTempFolder } from '../support/tempFolder.js';
+import { ConsolePage } from './consolePage.js';
 import {
   type EffectiveSettings,
   fetchEffectiveSettings,
   listDifferingSettings,
 } from './effectiveSettings.js';
+import {
+  finishTasks,
+  listTaskNames,
+  openStored,
+  readFolderSettings,
+  runDoctor,
+} from './olderCommunity.js';
 
 const HOMES = 6;
 const EDGES = streetsOf(HOMES)?.edges ?? [];
@@ -166,3 +179,80 @@ test('deploy/community.sh founds the same chain as setup', async () => {
   const settings = await readSettings(readJson(dir, 'genesis.json'));
   assert.deepEqual(settings, await readSettings(await foundBySetup('call')));
 });
+
+/** What the founders chose, and no setting. */
+const CHOSEN = /^(clock\.|market\.periodMs|market\.params\.(fixedPrice|feedIn|retail))/;
+
+/** The settings that no proposal can be prepared for, by the name under which they are listed. */
+const UNCHANGEABLE: Readonly<Record<string, RegExp>> = {
+  priceDecimals: /^(money\.priceDecimals|market\.params\.tick)$/,
+};
+
+async function confirmInBrowser(t: TestContext, community: Community): Promise<void> {
+  const browser = await openBrowser();
+  t.after(() => browser.close());
+  const ui = new ConsolePage(() => '');
+  ui.page = await ui.open(browser, `${community.site.url}console/`);
+  await ui.signIn();
+  await ui.see(`that are missing here: ${(await listTaskNames(community)).length}`);
+  await ui.goTo('Settings');
+  await ui.see('What a new community has');
+  await ui.checkFit('tasks');
+  await ui.page.getByRole('button', { name: /^Review \d+ tasks$/ }).click();
+  await ui.see('No closed invoice would be corrected.', ui.findDialog());
+  await ui.submit('Confirm all');
+  await ui.see('The upgrade is approved');
+  assert.deepEqual(ui.faults, []);
+}
+
+const STORED = releases().flatMap((release) =>
+  [
+    ...listArchives(release, 'communities').map((kind) => `communities/${kind}`),
+    ...listArchives(release, 'handBuilt').flatMap((kind) =>
+      kind === 'sharing' ? `handBuilt/${kind}` : [],
+    ),
+  ].map((archive) => ({ release, archive })),
+);
+
+for (const { release, archive } of STORED)
+  test(`the tasks give ${archive} of ${release} the settings of a new one`, async (t) => {
+    const { community, answers } = await openStored(t, release, archive);
+    const { tasks } = await community.site.call('settings_missing', {});
+    const advice = await runDoctor(community);
+    assert.ok(tasks.some(({ name }) => name === 'rules'));
+    for (const { title } of tasks) assert.ok(advice.includes(formatEnglish(title)), advice);
+
+    if (`${archive} ${release}` === 'communities/sharing a219cf1' && !noBrowser)
+      await confirmInBrowser(t, community);
+    else {
+      const { unready } = await community.site.call('settings_previewTasks', {});
+      await community.site.call('settings_confirmTasks', { mayStop: unready.map(({ id }) => id) });
+    }
+    await finishTasks(community);
+
+    const changes = await community.listChanges(answers);
+    assert.deepEqual(
+      changes.filter((change) => !change.includes('.ageDays')),
+      [],
+    );
+    assert.deepEqual(await readFolderSettings(community), {
+      correctsClosedDays: true,
+      roundsValues: true,
+      needsEncryption: false,
+      backupProblem: undefined,
+    });
+    const settings = await fetchEffectiveSettings(openClient({ dir: community.dir }));
+    const mechanism = settings['market.mechanism'] as Mechanism;
+    const expected = await readSettings(await foundBySetup(mechanism));
+    const { others } = await community.site.call('settings_missing', {});
+    const named = [CHOSEN, ...others.flatMap(({ name }) => UNCHANGEABLE[name] ?? [])];
+    assert.deepEqual(
+      listDifferingSettings(settings, expected)
+        .filter((name) => !named.some((pattern) => pattern.test(name)))
+        .map((name) => `${name}: ${settings[name]}, not ${expected[name]}`),
+      [],
+    );
+    const rest = await runDoctor(community);
+    assert.equal(rest.split('missing: ').length - 1, others.length, rest);
+    for (const { title } of others) assert.ok(rest.includes(formatEnglish(title)), rest);
+  });
