@@ -117,7 +117,8 @@ test('verify checks delivered shares by dynamic or static, and names others', as
   for (const notes of rounded) assert.match(notes, /^Share checked: [^\n]*"dynamic"[^\n]*$/);
   assert.match(rounded[1] ?? '', /flatC has 5\.001 kWh, .* gives 5 kWh/);
   const [roof = '', flat = '', shop = ''] = await bill(DAY_2, '2.5', '2.5', '0');
-  assert.match(roof, /^Share checked: .*"static" gives 2\.5 kWh/);
+  // The sums of one roof are withheld, and its reference fits either key.
+  assert.match(roof, /^Share checked: .* gives 2\.5 kWh/);
   assert.match(flat, /^Share checked: .*"static, 25 %" gives 2\.5 kWh/);
   assert.match(shop, /^Share not checked.*\nShare differs: shopC has 0 kWh, .* gives 5 kWh/);
   const [, moved = ''] = await bill(DAY_3, '10', '5.002', '4.998');

@@ -338,13 +338,15 @@ class Drill {
   async #close(to: string): Promise<void> {
     const { register } = this.#community;
     const { run, outcome } = await this.#community.close(to);
-    this.outcomes.add(this.#releasedRuns.has(run) && outcome === 'closed' ? 'repeated' : outcome);
+    const isKnown = this.#releasedRuns.has(run);
+    this.outcomes.add(isKnown && outcome === 'closed' ? 'repeated' : outcome);
     this.#release(run);
     const first = findFirstCorrectableRun(register);
     for (const one of listRuns(register)) {
       const isFinal = one.run < first || findAdoption(register, one.run)?.isCorrectable === false;
       for (let day = one.firstDay - FIRST_DAY; day <= one.lastDay - FIRST_DAY; day++)
-        if (!isFinal && outcome !== 'unchanged') this.#due[day] = { ...this.#values[day] };
+        if (!isFinal && !isKnown && outcome !== 'unchanged')
+          this.#due[day] = { ...this.#values[day] };
     }
   }
 
@@ -439,7 +441,7 @@ class Drill {
   }
 }
 
-for (const { seed, count, isFixed } of listSeeds(Number(process.env.BUSBAR_CASES ?? 4)))
+for (const { seed, count, isFixed } of listSeeds(Number(process.env.BUSBAR_CASES ?? 4), 2))
   test(`any interruption and any older register bill every Wh once (seed ${seed})`, async () => {
     const outcomes = new Set<string>();
     for (let i = 0; i < count; i++)

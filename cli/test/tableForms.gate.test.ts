@@ -235,8 +235,8 @@ test('a row of totals, full-width digits and a separate accent change nothing', 
 test('a statement that comes as CSV and again as XLSX is booked once', async (t) => {
   const { rows } = KINDS['bank statement'];
   const bank = new BankAccount(t);
-  bank.readFile(writeCsv(rows, {}));
-  assert.deepEqual(bank.readFile(await writeXlsx(rows)), { known: 2 });
+  bank.readFile(writeCsv(rows, {}), {});
+  assert.deepEqual(bank.readFile(await writeXlsx(rows), {}), { known: 2 });
 });
 
 test('a second sheet of bank entries is not dropped in silence', async () => {

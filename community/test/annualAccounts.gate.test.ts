@@ -5,6 +5,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { trustDate } from '../../cli/test/registerFolder.js';
 import { formatDay, parseDay } from '../../bills/src/sharing/calendar.js';
 import { printFixed } from '../../core/src/decimal.js';
 import { tablesMessages } from '../../messages/generated/all/tables.js';
@@ -217,9 +218,11 @@ test('treasurer-journal: an expense has one row, and an invoice one for each acc
   // The expense is part of the books, and so is kept for as long as invoices are.
   register.afterWrite = () => {};
   goTo('2036-06-01');
+  trustDate(register);
   applyRetention(register);
   assert.deepEqual(listRows(), rows);
   goTo('2037-06-01');
+  trustDate(register);
   applyRetention(register);
   assert.deepEqual(listBookings(register, 'Sample'), []);
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { trustDate } from '../../cli/test/registerFolder.js';
 import { sumOf } from '../../core/src/amount.js';
 import { DAY_MS } from '../../core/src/time.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
@@ -34,6 +35,7 @@ import { listAccountLines } from '../src/ledger/statement.js';
 import { eraseMember } from '../src/office/erase.js';
 import { applyRetention } from '../src/office/retention.js';
 import { findToday } from '../src/register/community.js';
+import { changeSettings } from '../src/register/settingTable.js';
 import { addPayer, BankAccount } from './bankAccount.js';
 import { createDocument, createLine } from './printables.js';
 
@@ -133,6 +135,7 @@ test('an overpayment settles the next invoice, until it is undone', (t) => {
 
 test('a self-billing note is set against an invoice only on purpose', (t) => {
   const { register, member, issue, listOpen } = openBooks(t);
+  changeSettings(register, { netsDocuments: false });
   issue('A', 2134n);
   issue('B', -1565n, { side: 'credits' });
   assert.deepEqual(listOpen(), { A: 2134n, B: -1565n });
@@ -333,6 +336,7 @@ test('retention carries balances and open items forward, and erasure changes not
   const balances = listBalances(register, LATER);
   register.afterWrite = () => {};
   bank.nowMs += 15 * 366 * DAY_MS;
+  trustDate(register);
   applyRetention(register);
   const entries = listLedgerEntries(register, '1');
   assert.deepEqual(

@@ -77,7 +77,7 @@ test('what was cancelled before it left is not sent, nor its cancellation', asyn
   const { register, office, got } = await start(t);
   markSent(register, ['1-0001']);
   register.run("INSERT INTO document_mails VALUES ('1-0002', 'uncertain', '')");
-  await reissueDocuments(office, { ...RUN, reason: 'Wrong address' });
+  await reissueDocuments(office, { ...RUN, reason: 'Wrong address', includesUnchanged: true });
   releaseHeld(register);
   // 1-0004 cancels 1-0001, which was sent, and 1-0007 cancels 1-0002, which may have been.
   const mailed = ['1-0004', '1-0006', '1-0006-C', '1-0007', '1-0008'];

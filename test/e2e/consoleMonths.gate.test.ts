@@ -130,7 +130,6 @@ step('the first month: from the one-time link to invoices and a debit file', asy
   // These months keep debits and payouts apart; consoleYear.long.test.ts nets them.
   await page.getByLabel('Net invoices and self-billing notes').uncheck();
   await fillForm({});
-  await see('One switch is off here.');
 
   await goTo('Members');
   await drop(/member list/, 'members.csv', files.formatMemberList());

@@ -75,9 +75,8 @@ async function goOn(community: Community, kind: string, format: number): Promise
     .run('verify', 'new.pdf', '--dir', community.dir, '--json')
     .catch((error) => error.stdout || assert.fail(error));
   const { valid, verdict, unproved, document } = JSON.parse(verified);
-  // These chains publish no fees. Billing by member, from 0.9.0, puts the prepaid community's fee
-  // on the invoice, and before that the letter counts the fee's own invoice.
-  const reason = format >= 8 ? /^the line .* of 0\.97 / : /^(the letter also counts )?2-0006,/;
+  // Chains before version 9 publish no fees.
+  const reason = /^the line .* of 0\.97 /;
   const findings = unproved.filter((text: string) => format >= 7 || !text.includes('has no seal'));
   const isPartly = kind === 'prepaid' && verdict === 'partly-verified' && findings.length === 1;
   assert.ok(valid || (isPartly && reason.test(findings[0])), verified.slice(0, 500));
@@ -178,7 +177,7 @@ test("a prepaid community of 0.7.0, upgraded in its meters' gap, bills all of it
   await moveToFreePorts(community);
   await community.advanceTo(community.nowMs);
   const { site, dir } = community;
-  await community.run('upgrade', 'propose', '--hours', '1', '--dir', dir);
+  await community.run('upgrade', 'propose', '--hours', '1', '--yes', '--dir', dir);
   const client = openClient({ dir });
   const readHeight = async () => (await client.call('node_status', {})).height.final;
   while (Number((await client.call('chain_parameters', {})).version) < 7) {

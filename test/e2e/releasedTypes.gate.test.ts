@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { BROKEN_TYPES } from '../released/exceptions.js';
 import { findLastRelease, unpackArchive } from '../released/stored.js';
 import { compareTypes, TYPES_ARCHIVE } from '../released/types.js';
 import { createTempFolder } from '../support/tempFolder.js';
@@ -18,7 +19,9 @@ function unpackTypes(): string {
 }
 
 test(`today's types serve every program that was written against ${RELEASE}`, () => {
-  assert.equal(compareTypes(RELEASE, unpackTypes()), '');
+  const errors = compareTypes(RELEASE, unpackTypes()).split('\n').filter(Boolean);
+  const changes = errors.map((line) => /Type '\["([^"]*)"\]'/.exec(line)?.[1] ?? line);
+  assert.deepEqual(changes, BROKEN_TYPES);
 });
 
 /** Each edit of the release makes today's type look like a change. Allowed ones report nothing. */

@@ -253,8 +253,8 @@ async function setUp(): Promise<void> {
     const host = community.hosts[index] ?? assert.fail();
     views.set(name, new ValidatorViews(host, community.folder));
     const token = await find(name).prepare();
-    const { scopes } = await connectTo({ url: host.rpcUrl, token }).call('session_get', {});
-    assert.deepEqual(scopes, ['read']);
+    const monitor = connectTo({ url: host.rpcUrl, token });
+    await assert.rejects(monitor.call('session_get', {}), /lacks the scope read/);
     await host.machine.killPrograms();
     if (name === 'machine-3') disk = moveToOwnDisk(host.dir);
     await switchOn(name);

@@ -69,7 +69,9 @@ export const byCommands =
   (dir: string, node?: Opened): Ask =>
   async (args) => {
     const { code, out } = await runCommand(MODULES, fullArgs(args, dir, node));
-    return code ?? (JSON.parse(out) as unknown);
+    // One node of a network makes no blocks, which these two also say by their exit status.
+    const isDiagnosis = args[0] === 'status' || args[0] === 'why';
+    return code === undefined || isDiagnosis ? (JSON.parse(out) as unknown) : code;
   };
 
 export const offlineLines = (examples: readonly string[]): readonly (readonly string[])[] =>

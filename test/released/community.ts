@@ -199,7 +199,10 @@ export class Community {
 
   /** Creates the debit file of all open invoices, and returns its transfers. */
   async collect() {
-    const { id } = await this.site.call('bank_file_create', { kind: 'debit' });
+    const { id } = await this.site.call('bank_file_create', {
+      kind: 'debit',
+      waitsForNotice: false,
+    });
     return listTransfers(String(await this.site.download('bank_file_download', { id })));
   }
 

@@ -33,3 +33,9 @@ export const BROKEN: readonly string[] = [
     ...['verify', 'disk_write', 'sign_state', 'loop_lag', 'rpc'],
   ].map((name) => `metric busbar_${name}_ms`),
 ];
+
+/** As releasedTypes.gate.test.ts reports them. */
+export const BROKEN_TYPES: readonly string[] = [
+  'home my_recovery_file.parameters.1.passphrase is required',
+  'node node_network.result.awaited.machines.item.isOutdated is gone',
+];

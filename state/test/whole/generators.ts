@@ -59,7 +59,8 @@ export interface Mix {
 export function drawMix(random: Random, countersigns = false, expires = false): Mix {
   const newest = { ...CONFIRMATION_GENERATORS, ...(!expires && RETENTION_GENERATORS) };
   // The other seeds keep the histories in which they once found a fault.
-  const isNew = (kind: TxKind): boolean => kind in newest || kind === 'feeList';
+  const isNew = (kind: TxKind): boolean =>
+    kind in newest || kind === 'feeList' || kind === 'sharingWithheld';
   const kinds = TX_KINDS.filter((kind) => countersigns || !isNew(kind));
   const rates = kinds.map((kind): [TxKind, number] => {
     const { rate } = GENERATORS[kind];
