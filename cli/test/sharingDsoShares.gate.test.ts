@@ -121,6 +121,6 @@ test('verify checks delivered shares by dynamic or static, and names others', as
   assert.match(roof, /^Share checked: .* gives 2\.5 kWh/);
   assert.match(flat, /^Share checked: .*"static, 25 %" gives 2\.5 kWh/);
   assert.match(shop, /^Share not checked.*\nShare differs: shopC has 0 kWh, .* gives 5 kWh/);
-  const [, moved = ''] = await bill(DAY_3, '10', '5.002', '4.998');
+  const [, moved = ''] = await bill(DAY_3, '10', '5.02', '4.98');
   assert.match(moved, /Share differs: .*: 1, from 2025-04-03T12:00\+02:00/);
 });

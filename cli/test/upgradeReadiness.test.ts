@@ -1,6 +1,7 @@
 // `busbar upgrade propose` while some machines or homes do not know the new rules.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { toHex } from '../../core/src/bytes.js';
 import { NEWEST_VERSION } from '../../core/src/rules.js';
 import type { RulesView } from '../../rpc/src/methods/rulesForm.js';
 import { person, testGenesis } from '../../state/test/harness.js';
@@ -35,4 +36,16 @@ test('consensus 8.6d: an upgrade is proposed once all know it, or with --yes', a
 
   assert.equal((await propose('--yes')).code, undefined);
   assert.notEqual(await readOpen(), before);
+});
+
+test('upgrade settings asks with one line for each setting', async (t) => {
+  const validators = [{ name: 'v1', organisation: 'v1', publicKey: toHex(person('v1').key) }];
+  const genesis = testGenesis(['ann'], { format: 9, validators });
+  const node = await TestNode.start({ genesis, modules: [upgrade], keys: ['v1'] });
+  t.after(() => node.stop());
+  for (let timeMs = 100n; timeMs <= 2000n; timeMs += 100n) node.view.block(timeMs);
+  Object.assign(node.view, { listRules: async () => ({ machines: [], homes: [] }) });
+  const run = (...args: string[]) =>
+    node.run(['upgrade', ...args, '--dir', node.dir, '--key', node.file('v1.json')]);
+  assert.match((await run('settings')).said, /^Proposing:\n {2}The newest rules\./m);
 });

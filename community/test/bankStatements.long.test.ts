@@ -7,7 +7,8 @@ import type { ExplainedError } from '../../messages/src/explainedError.js';
 import { formatExplanation } from '../../messages/src/explanation.js';
 import { strToU8, zipSync } from 'fflate';
 import { cancelBatch, confirmBatch, listBatches } from '../src/bank/batches.js';
-import { readCamt } from '../../formats/src/bank/camt.js';
+import { readStatements } from '../../formats/src/bank/camt.js';
+import { mapMessages } from '../../formats/src/bank/isoMessages.js';
 import { assignEntries, undoEntry } from '../src/bank/decisions.js';
 import { bookByHand, undoByHand } from '../src/bank/manual.js';
 import { matchWaitingEntries } from '../src/bank/match.js';
@@ -39,8 +40,11 @@ test("another project's samples are read", {
 }, () => {
   const context = { iban: 'NL26VAYB8060476890', isOwnCurrency: () => true, nowMs: 2e12 };
   const read = (name: string): string[] =>
-    readCamt(name, readFileSync(`${SAMPLES}/camt053.${name}.xml`), context)
+    mapMessages(name, readFileSync(`${SAMPLES}/camt053.${name}.xml`), (message) =>
+      readStatements(message, context),
+    )
       .flat()
+      .flatMap(({ entries }) => entries.flatMap(({ parts }) => parts))
       .map(({ cents, day, text, exclusion }) => `${cents} ${day} ${exclusion ?? text}`);
   assert.deepEqual(read('v8'), ['885 16435 4654654654654654']);
   assert.deepEqual(read('v2.minimal'), read('v8'));

@@ -155,6 +155,12 @@ test('old files, folders and generations follow the blocks that the node has dro
       join(usb, `${prefix}${formatStamp(nowMs - days * DAY_MS)}.backup`);
     const files = [nameFile(5), join(usb, 'own.backup'), nameFile(10)];
     for (const file of files) writeFileSync(file, '');
+    // Encrypting the backups deletes no daily file of an earlier release.
+    office.register.run(
+      'INSERT INTO backups (path, madeMs) VALUES (?, ?)',
+      nameFile(5),
+      nowMs - 5 * DAY_MS,
+    );
     const former = join(site.dir, 'backups', basename(repository));
     const generation = join(repository, 'chain', '0'.repeat(16));
     const manifest = { generation: '', sequence: 1, madeMs: nowMs - 100 * DAY_MS, files: [] };

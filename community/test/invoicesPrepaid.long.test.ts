@@ -82,20 +82,19 @@ test('a prepaid run deducts the points, and charges the fee by days', async (t) 
   assert.equal((await closeBilling(office, FIRST_DAY)).outcome, 'unchanged');
   releaseHeld(register);
   const all = listDocuments(register);
-  const fees = all.map(({ document }) => document).filter(({ source }) => source === 'fees');
+  const fees = all
+    .map(({ document }) => document)
+    .filter(({ lines }) => lines.some(({ netCents }) => netCents === 100n));
   const [sold, bought] = [all[1], all[2]].map((stored) => stored?.document ?? assert.fail());
-  const fee = fees.find(({ member }) => member.name === 'Member 2');
   // 24.00 and a partly estimated 96.00 include VAT, and 19 % are added to one day's fee of 1.00.
   assert.deepEqual(
-    [bought, fee]
-      .flatMap((one) => one?.lines ?? [])
-      .map(({ text, netCents }) => `${text} ${netCents}`),
+    bought?.lines.map(({ text, netCents }) => `${text} ${netCents}`),
     ['Strom von Nachbarn 2017', 'Strom aus dem Netz 8067', 'Mitgliedsbeitrag 100'],
   );
   assert.deepEqual(bought?.vat, [
-    { category: 'S', ratePpm: 190_000n, netCents: 10_084n, vatCents: 1916n },
+    { category: 'S', ratePpm: 190_000n, netCents: 10_184n, vatCents: 1935n },
   ]);
-  assert.deepEqual([bought?.prepaidCents, bought?.dueCents, fee?.dueCents], [12_000n, 0n, 119n]);
+  assert.deepEqual([bought?.prepaidCents, bought?.dueCents], [12_000n, 119n]);
   assert.match(bought?.remarks.join() ?? '', /geschätzte Perioden: \d+/);
   // 28.00 were credited in points; their VAT is paid out.
   assert.deepEqual([sold?.number, sold?.prepaidCents, sold?.dueCents], ['1-0001-C', -2800n, -532n]);
@@ -166,19 +165,12 @@ test('a reissued prepaid run has the new name and VAT, and the same points', asy
   assert.deepEqual([sold?.prepaidCents, sold?.dueCents], [-2800n, -364n]);
   assert.deepEqual(
     listNew(2).map(({ document, openCents }) => [document.member.name, openCents]),
-    [
-      ['Right Name', 0n],
-      ['Right Name', 100n],
-    ],
+    [['Right Name', 100n]],
   );
   assert.ok(rows.slice(1).every((row) => row.cancelledCents === row.newCents));
-  const [energy, fees] = listNew(2);
+  const [energy] = listNew(2);
   const printer = await openPrinter(office, 1);
   assert.equal((await printer.load(energy ?? assert.fail())).proof?.kind, 'statement');
-  const wish = { number: fees?.document.number, reason: 'Waived', reissue: false };
-  assert.equal((await reissueDocuments(office, wish)).documents.length, 1);
-  releaseHeld(register);
-  assert.ok(listDocuments(register, { member: 2 }).every(({ openCents }) => openCents === 0n));
 });
 
 test("a prepaid report has the documents' sums, also if read from the chain", async (t) => {

@@ -80,10 +80,9 @@ test('what was cancelled before it left is not sent, nor its cancellation', asyn
   await reissueDocuments(office, { ...RUN, reason: 'Wrong address', includesUnchanged: true });
   releaseHeld(register);
   // 1-0004 cancels 1-0001, which was sent, and 1-0007 cancels 1-0002, which may have been.
-  const mailed = ['1-0004', '1-0006', '1-0006-C', '1-0007', '1-0008'];
   assert.deepEqual(
     listUnsent(register).map(({ number }) => number),
-    [...mailed, '1-0010'],
+    ['1-0004', '1-0007', '1-0010'],
   );
   const { waiting, print, uncertain } = summariseRuns(register)[0]?.mails ?? assert.fail();
   assert.deepEqual([waiting, print, uncertain], [5, 1, 0]);
@@ -92,7 +91,8 @@ test('what was cancelled before it left is not sent, nor its cancellation', asyn
     unfold(got.join())
       .match(/(?<=filename=)\S+(?=-M\d)/g)
       ?.sort(),
-    mailed,
+    ['1-0006', '1-0006-C', '1-0008'],
+    'the PDF of a reissue encloses its cancellation',
   );
 });
 

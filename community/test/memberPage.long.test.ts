@@ -367,5 +367,6 @@ test("an open day shows no share until everybody's values are there", async () =
   };
   assert.equal(await readShare('ONE', '1'), undefined);
   assert.equal(await readShare('ROOFG', '1'), undefined);
+  for (const heater of HEATERS) assert.equal(await readShare(heater, '0'), undefined);
   assert.equal(await readShare('TWO', '3'), 300);
 });

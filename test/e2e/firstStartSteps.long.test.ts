@@ -1,7 +1,6 @@
 // The steps of the first start through their HTTP API: mistakes, restarts, neighbours and restores.
 // The tests build on each other.
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import {
   existsSync,
@@ -16,14 +15,13 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { promisify } from 'node:util';
 import { firstStart, type Steps } from '../../launcher/src/firstStart/firstStart.js';
+import { keepBackup } from '../../community/test/wholeBackup.js';
 import { editNodeFile } from '../../community/src/office/nodeFile.js';
 import { OPERATOR } from '../../community/test/console.js';
 import { INVITATION, MACHINE_INVITATION } from '../../core/src/joining.js';
 import { writeMoveOut } from '../../home/src/folder/moveOut.js';
 import { readSettings } from '../../home/src/folder/settings.js';
-import { PROGRAM } from '../../operator/src/installation.js';
 import { GENEROUS_MS, until } from '../support/until.js';
 import { noOtherMachine as skip, TestLauncher } from './launcher.js';
 import { tryEverydayTasks } from './newcomer.js';
@@ -216,13 +214,7 @@ test('a neighbour keeps its key when it starts over, and joins', { skip }, async
   editNodeFile(join(centre.dir, 'community', 'node.toml'), ({ homes = {} }) => {
     homes.address = homes.listen ?? '';
   });
-  const backUp = ['backup', backupFile, '--dir', join(centre.dir, 'community')];
-  await promisify(execFile)(process.execPath, [
-    PROGRAM,
-    ...backUp,
-    '--recovery-code',
-    recoveryCode,
-  ]);
+  await keepBackup(join(centre.dir, 'community'), backupFile);
   const { port } = (await callConsole('neighbours_list')).address;
   const { text } = await callConsole('neighbours_invite', {
     name: 'Shed',

@@ -228,6 +228,11 @@ for (const { release, archive } of STORED)
       const { unready } = await community.site.call('settings_previewTasks', {});
       await community.site.call('settings_confirmTasks', { mayStop: unready.map(({ id }) => id) });
     }
+    if (archive.endsWith('sharing'))
+      await assert.rejects(
+        community.run('upgrade', 'propose', '--dir', community.dir),
+        /replaces the approved upgrade to version 10/,
+      );
     await finishTasks(community);
 
     const changes = await community.listChanges(answers);

@@ -26,8 +26,8 @@ import { DevNetwork, reporting } from './devNetwork.js';
 const DAY = '2025-04-01';
 const MARKED = { name: 'Marked Member', mail: 'marked@example.org', point: 'AT00MARKED4711C' };
 /** The marked member's value, and the public sum that includes it; both in 10^-6 kWh. */
-const [VALUE, SUM] = [271_828_183, 273_828_183];
-const OTHERS = ['AT002C', 'AT003C', 'AT004G'];
+const [VALUE, SUM] = [271_828_183, 273_828_185];
+const OTHERS = ['AT002C', 'AT003C', 'AT004G', 'AT005G', 'AT006G'];
 
 /** As text in both units, and as an integer in both byte orders. */
 function listForms(microKwh: number): Buffer[] {
@@ -77,7 +77,7 @@ async function setUp(): Promise<void> {
   await run(['sharing', 'tariff', write('tariff.toml', FLAT_TARIFF)]);
   const rows = [
     { day: DAY, point: MARKED.point, kwh: { 48: String(VALUE / 1e6) } },
-    ...OTHERS.map((point) => ({ day: DAY, point, kwh: { 48: '1' } })),
+    ...OTHERS.map((point) => ({ day: DAY, point, kwh: { 48: '1.000001' } })),
   ];
   await run(['import', write('values.csv', formatRows(rows, 900_000))]);
 }
@@ -129,15 +129,15 @@ test(
     await setUp();
     await killClose();
     const closed = await run(CLOSE);
-    assert.deepEqual([closed.run, closed.sharedMicroKwh], [1, '1000000']);
-    assert.equal(await verifyBills('bills'), 4);
+    assert.deepEqual([closed.run, closed.sharedMicroKwh], [1, '3000003']);
+    assert.equal(await verifyBills('bills'), 6);
     const { secret } = await useRegister(net.dir, (one) => selectMember(one, MARKED.point));
     const erasable = [...listForms(VALUE), Buffer.from(secret), MARKED.mail];
     await searchValidator([...erasable, MARKED.name, MARKED.point]);
     assert.ok(contains(readTree(locate('register')), listForms(VALUE)));
     await run(['members', 'erase', MARKED.point, '--yes', '--force']);
     assert.ok(!contains(readTree(locate('register')), erasable));
-    assert.equal(await verifyBills('bills-after'), 3);
+    assert.equal(await verifyBills('bills-after'), 5);
     assert.match(String((await run(['audit'])).unchecked), /1-0001 are erased/);
   }),
 );

@@ -4,7 +4,7 @@
 import type { Command } from 'commander';
 import { hasRegister, openRegister } from '../../../community/src/office/openRegister.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
-import { readCommunity } from '../../../community/src/register/community.js';
+import { findStatedZone } from '../../../community/src/register/community.js';
 import { setting } from '../../../operator/src/genesis/genesisMarket.js';
 import { openNode, previewAndPropose, type PreviewOptions } from '../governance/proposal.js';
 import {
@@ -134,9 +134,7 @@ function readRegisterZone(options: PreviewOptions): string | undefined {
   if (dir === undefined || !hasRegister(dir)) return undefined;
   const register = openRegister(dir);
   try {
-    // A register that was never told where its community is says UTC too.
-    const { zone, country } = readCommunity(register);
-    return zone === 'UTC' && country === '' ? undefined : zone;
+    return findStatedZone(register);
   } finally {
     register.close();
   }

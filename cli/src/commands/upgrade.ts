@@ -153,6 +153,12 @@ async function propose(options: ProposeOptions): Promise<void> {
   const { demo, version: from } = actor.parameters;
   const version = targetOf(Number(from), 'votes', to);
   if (options.yes !== true) await confirmUnready(actor, version);
+  const { next } = (await actor.client.call('node_status', {})).rules;
+  if (next && version > Number(from))
+    await confirmProposal(
+      `This replaces the approved upgrade to version ${next.version} at height ${next.height}.`,
+      options,
+    );
   const plan = await heightFor(actor.client, { height, hours, demo });
   const about = { version: String(version), height: String(plan.height), blocks: `${plan.ahead}` };
   const body = { market: '', version, height: plan.height };

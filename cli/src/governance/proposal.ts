@@ -37,7 +37,7 @@ export async function confirmProposal(
   { yes }: { readonly yes?: boolean },
 ): Promise<void> {
   if (yes === true) return;
-  printDiagnostic(summary);
+  for (const line of summary.split('\n')) printDiagnostic(line);
   if ((await confirmed('Type yes to propose this: ')) !== true)
     throw new ProtocolError('USAGE', 'nothing was proposed: type yes, or give --yes');
 }

@@ -10,7 +10,6 @@ import { LATEST, listChains, listStoreCopies, CHAIN } from '../../../node/src/ba
 import { type NodeOptions, loadOptions } from '../../../node/src/config.js';
 import type { Office } from '../register/office.js';
 import { backUpCommunity, listBackups } from './backUp.js';
-import { findClosedLock } from '../../../node/src/backup/lock.js';
 import { parseStamp } from './rotation.js';
 import { holdLock } from './register.js';
 import { createPrefix, locateRepository } from './claim.js';
@@ -49,13 +48,12 @@ function listWholeFiles(folder: string, options: NodeOptions): Dated[] {
 /** Earlier releases kept their daily files for this long. */
 const DAILY_FILES_MS = 183 * DAY_MS;
 
-/** The daily files of earlier releases that are too old, or less secret than the backups now. */
+/** The daily files of earlier releases that are too old. */
 function listDailyFiles({ config, register }: Office, options: NodeOptions): Dated[] {
-  const isEncrypted = findClosedLock(options.dataDir) !== undefined;
   return listWholeFiles(dirname(locateRepository(config, options)), options).filter(
     ({ path, madeMs }) =>
       register.get('SELECT 1 FROM backups WHERE path = ?', path) !== undefined &&
-      (isEncrypted || register.now() - madeMs > DAILY_FILES_MS),
+      register.now() - madeMs > DAILY_FILES_MS,
   );
 }
 

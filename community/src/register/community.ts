@@ -68,8 +68,11 @@ export function readCommunity(register: Register): Community {
 }
 
 /** Undefined until the operator has stated it. */
-export const findStatedZone = (register: Register): string | undefined =>
-  findSettings(register)?.zone ?? register.readMeta(META)?.zone;
+export function findStatedZone(register: Register): string | undefined {
+  const { zone, country } = readCommunity(register);
+  // A register that was never told where its community is says UTC too.
+  return zone === 'UTC' && country === '' && !findSettings(register) ? undefined : zone;
+}
 
 /** In the community's time zone, as days since 1970-01-01. */
 export const findToday = (register: Register): number =>

@@ -9,7 +9,6 @@ const keyChangeSchema = z.object({
   fromDay: z.number(),
   key: z.enum(SHARING_KEYS),
 });
-export type KeyChange = Readonly<z.infer<typeof keyChangeSchema>>;
 
 const settingsSchema = z.object({
   community: z.string(),

@@ -9,7 +9,7 @@ import { isZip } from '../table/zip.js';
 import { haveSameSign, sumCents } from './cents.js';
 import { MAX_ZONE_OFFSET_MS } from './date.js';
 import { compactIdentifier } from './iban.js';
-import { type IsoMessage, mapMessages, readId } from './isoMessages.js';
+import { type IsoMessage, readId } from './isoMessages.js';
 import { cleanText, type StatementFormat, type Transaction } from './transaction.js';
 
 export interface CamtContext {
@@ -256,17 +256,7 @@ export function readStatements({ file, root }: IsoMessage, context: CamtContext)
   });
 }
 
-/** Whether the file is XML or an archive, and so for `readCamt` and not a CSV export. */
+/** Whether the file is XML or an archive, and so camt and not a CSV export. */
 export const isCamt = (file: string, bytes: Uint8Array): boolean =>
   (isZip(bytes) && !isWorkbook(file, bytes)) ||
   /^[\s\0\xEF\xBB\xBF\xFE\xFF]*</.test(Buffer.from(bytes.subarray(0, 200)).toString('latin1'));
-
-/** One list for each statement, because statements may overlap. Throws FILE_FORMAT, TOO_LARGE. */
-export const readCamt = (
-  file: string,
-  bytes: Uint8Array,
-  context: CamtContext,
-): CamtTransaction[][] =>
-  mapMessages(file, bytes, (message) => readStatements(message, context))
-    .flat()
-    .map(({ entries }) => entries.flatMap(({ parts }) => parts));

@@ -1,6 +1,6 @@
 // Names the settings that a new community has and this chain lacks.
 import { formatEnglish } from '../../../messages/src/explainedError.js';
-import { explain } from '../../../messages/src/explanation.js';
+import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import {
   type ExplainedSetting,
@@ -44,10 +44,11 @@ export function reportSettings(
 /** For a chain that has not begun, whose file can still be written anew. */
 export function reportGenesisSettings(genesis: Genesis): SettingsReport {
   const missing = listMissingSettings(readChainSettings(genesis));
-  const status = explain('errors.settingSteps.genesis');
+  const explainGenesis = (setting: MissingSetting): Explanation =>
+    explain('errors.settingSteps.genesis', { remedy: explainRemedy(setting, genesis.format) });
   const { format: version, demo } = genesis;
   return reportSettings(
-    missing.map((setting) => ({ ...setting, status })),
+    missing.map((setting) => ({ ...setting, status: explainGenesis(setting) })),
     { version, demo },
   );
 }
