@@ -70,6 +70,7 @@ async function importMonth(site: TestConsole): Promise<void> {
 
 test("a month of sharing: the console, a member's page and the verifier", options, async (t) => {
   const site = await startTestConsole({ name: NAME, from: '2026-01-01' });
+  await site.call('recovery_newCode', {});
   t.after(() => site.stop());
   await importMonth(site);
   const { iban } = (await site.call('settings_get', {})).details;
