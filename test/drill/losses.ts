@@ -93,16 +93,11 @@ export class Losses {
       }
     }
     const newDisk = source === 'an older file' ? ['--backups', backups] : [];
-    const code = ['--recovery-code', this.#site.recoveryCode];
+    const flags = ['--old-machine-off', '--recovery-code', this.#site.recoveryCode, ...newDisk];
+    // With the code, a restore waits for a neighbour's copy of the register.
+    if (this.#site.nodes.length === 1) flags.push('--without-neighbours');
     try {
-      return await centre.setUp(
-        'setup',
-        '--restore',
-        path,
-        '--old-machine-off',
-        ...code,
-        ...newDisk,
-      );
+      return await centre.setUp('setup', '--restore', path, ...flags);
     } catch (error) {
       if (!this.losesBlocks(source) || !String(error).includes('--accept-loss')) throw error;
       return centre.setUp('setup', '--accept-loss', ...newDisk);
