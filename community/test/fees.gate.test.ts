@@ -262,7 +262,8 @@ test('year-closed-mistake: an unusual price is questioned, at the close once', a
     (await previewBilling(office, { to })).questions.map(({ kind }) => kind);
   assert.deepEqual(await listKinds('2025-04-30'), ['noAddress', 'price']);
   const consent = { ...GAPS, allowNoAddress: true };
-  await assert.rejects(community.close('2025-04-30', consent), /12\.00 CNY per kWh/);
+  const unasked = { ...consent, allowUnusualPrices: false };
+  await assert.rejects(community.close('2025-04-30', unasked), /12\.00 CNY per kWh/);
   await community.close('2025-04-30', { ...consent, allowUnusualPrices: true });
   assert.deepEqual(await listKinds('2025-05-01'), ['noAddress']);
 
