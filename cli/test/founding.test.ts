@@ -278,3 +278,38 @@ test('consensus 8.5s: the commands add a first feeder and graph from version 10'
   assert.match((await send(...graph, 'edges=a:b,b:c')).out, /edges none -> a:b,b:c/);
   assert.match((await send(...graph, 'edges=a:c')).message, /cannot change/);
 });
+
+test('script-genesis-defaults: genesis check names what a file lacks', async () => {
+  const check = async (json: object) => {
+    const file = nameFile();
+    writeFileSync(file, JSON.stringify({ ...json, validators: VALIDATORS }));
+    const { missingSettings } = JSON.parse((await run('check', file, '--json')).out);
+    const names = missingSettings.map(({ name }: { name: string }) => name);
+    return { names, text: (await run('check', file)).out };
+  };
+  const file = nameFile();
+  await begin(file, '--mechanism', 'reputation', '--feeder', FEEDER);
+  const json = JSON.parse(readFileSync(file, 'utf8'));
+  assert.deepEqual((await check(json)).names, []);
+  assert.deepEqual((await check({ ...json, feeder: undefined })).names, ['feeder']);
+
+  const tariffs = [
+    { from: '06:00', retail: '0.34', feedIn: '0.08' },
+    { from: '22:00', retail: '0.24', feedIn: '0.08' },
+  ];
+  const params = { feedIn: '0.08', retail: '0.30', tariffs };
+  const { names, text } = await check({
+    ...json,
+    format: 9,
+    layout: undefined,
+    consensus: {},
+    feeder: undefined,
+    money: { currency: 'EUR', priceDecimals: 3 },
+    markets: [{ id: 'spot', mechanism: 'uniform', params }],
+  });
+  for (const name of ['rules', 'sheets', 'anonymous', 'retention', 'zone', 'priceDecimals'])
+    assert.ok(names.includes(name), `${name} in ${names}`);
+  assert.match(text, /^warning +missing: Expiry of old records/m);
+  assert.match(text, /^note +missing: A time zone.*busbar market propose spot --zone ZONE/m);
+  assert.match(text, /^note +missing: .*decimals.*It cannot be added to a running chain/m);
+});

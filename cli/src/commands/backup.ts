@@ -16,7 +16,7 @@ import { printDiagnostic, printJson, printLine } from '../../../platform/src/pri
 import { backUpRegister } from '../../../community/src/backups/register.js';
 import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
-import { readEncryption, requireEncryption } from '../../../community/src/recovery/encryption.js';
+import { isEncrypted, requireEncryption } from '../../../community/src/recovery/encryption.js';
 import { exportSnapshot } from '../snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
@@ -55,9 +55,8 @@ async function checkEncryption(config: string, code: string | undefined): Promis
   const dir = findRegisterDir({ config });
   if (dir === undefined || !hasRegister(dir)) return;
   await useRegister(dir, async (register) => {
-    const isOff = ['off', 'noCode'].includes(readEncryption({ config, register }));
+    if (isEncrypted(config)) return;
     const goesOn = register.get("SELECT 1 FROM backups WHERE path NOT LIKE '%.point'");
-    if (!isOff) return;
     if (code !== undefined || !goesOn) return requireEncryption({ config, register }, code);
     printDiagnostic('This backup is not encrypted. Give --recovery-code once to encrypt all.');
   });

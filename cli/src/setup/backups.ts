@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { setBackupFolder } from '../../../community/src/backups/folder.js';
 import { useRegister } from '../../../community/src/office/openRegister.js';
 import { createFirstCode } from '../../../community/src/recovery/code.js';
-import { readEncryption, requireEncryption } from '../../../community/src/recovery/encryption.js';
+import { isEncrypted, requireEncryption } from '../../../community/src/recovery/encryption.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { askLine } from '../../../platform/src/askLine.js';
 import { printDiagnostic } from '../../../platform/src/print.js';
@@ -36,11 +36,10 @@ export async function applyBackups(
   const firstCode = await useRegister(dirname(config), async (register) => {
     const made = canAsk() ? createFirstCode(register) : undefined;
     for (const line of made === undefined ? [] : describeNewCode(made)) printDiagnostic(line);
-    const isOff = ['off', 'noCode'].includes(readEncryption({ config, register }));
     const ask = () => askLine('To encrypt the backups, type the recovery code from your note: ');
     await requireEncryption(
       { config, register },
-      isOff ? (recoveryCode ?? (await ask())) : undefined,
+      isEncrypted(config) ? undefined : (recoveryCode ?? (await ask())),
     );
     return made;
   });

@@ -1,5 +1,5 @@
-// The items that each debit or payout settles. One order takes all of a
-// member's items in its file (docs/operators/bank.md).
+// The items that each debit or payout settles. One order takes all of a member's items in its file
+// (docs/operators/bank.md).
 import type { Item } from '../ledger/entries.js';
 import type { Register } from '../register/database.js';
 import type { RegisterExtension } from '../register/extension.js';

@@ -52,7 +52,7 @@ function describeEffect({ kind, body }: ChangeView, markets: Markets, priceDecim
     return { market, fromMs: undefined, differences: [] };
   const fromMs = Number(body.period) * Number(periodMs);
   if (proposed === undefined || listed === undefined) return { market, fromMs, differences: [] };
-  const { params } = listed.terms?.findLast(({ from }) => Number(from) < fromMs) ?? listed;
+  const { params } = listed.terms.findLast(({ from }) => Number(from) < fromMs) ?? listed;
   const before = configOf({ ...listed, params });
   return {
     market,

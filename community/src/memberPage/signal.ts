@@ -25,7 +25,7 @@ async function fetchOwnMarket(
   const own = account === '' ? undefined : (await client.call('account_get', { account })).market;
   const view = (await client.call('market_list', {})).markets.find(({ id }) => id === own);
   if (view === undefined) throw new ExplainedError('NOT_READY', explain('errors.members.noMarket'));
-  const terms = (view.terms ?? []).map(({ from, closed, params }) => ({
+  const terms = view.terms.map(({ from, closed, params }) => ({
     fromMs: BigInt(from) as ChainMs,
     closed,
     market: configOf({ ...view, params }),

@@ -34,7 +34,7 @@ export async function fetchMarketHistory(
   const aheadMs = Number(toldBy(await client.call('chain_parameters', {})).community.aheadMs);
   const all: MarketHistory[] = [];
   for (const market of (await client.call('market_list', {})).markets) {
-    if (hasTrait(market.mechanism, 'publishesBooks') || market.terms?.[0]?.closed) continue;
+    if (hasTrait(market.mechanism, 'publishesBooks') || market.terms[0]?.closed) continue;
     const periods = Math.min(MAX_PERIODS, Math.ceil((days * DAY_MS) / Number(market.periodMs)));
     const hasBids = !hasTrait(market.mechanism, 'sharesByMeter');
     all.push({ market, hasBids, aheadMs, prices: await fetchPrices(client, market.id, periods) });

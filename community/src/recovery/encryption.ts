@@ -31,6 +31,9 @@ export function readEncryption({ config, register }: BackupOffice): Encryption {
   return isOwn && Object.keys(lock.sealed).length === 1 ? 'on' : 'newCode';
 }
 
+export const isEncrypted = (config: string): boolean =>
+  findClosedLock(loadOptions(config).dataDir) !== undefined;
+
 /** Makes a code of the register or of the backups the only one. Throws USAGE, NOT_ALLOWED. */
 export async function startEncrypting(
   { config, register }: BackupOffice,
@@ -52,7 +55,7 @@ export async function startEncrypting(
 /** `code` turns the encryption on. Throws NOT_READY if it stays off, and as `startEncrypting`. */
 export async function requireEncryption(office: BackupOffice, code?: string): Promise<void> {
   if (code !== undefined) await startEncrypting(office, code);
-  if (findClosedLock(loadOptions(office.config).dataDir) === undefined)
+  if (!isEncrypted(office.config))
     throw new ExplainedError('NOT_READY', explain('errors.backup.notEncrypted'));
 }
 
@@ -74,7 +77,6 @@ export function renewRecoveryCode({ config, register }: BackupOffice): string {
 
 /** Throws CONFLICT while the backups need the code. */
 export function endRecoveryCode({ config, register }: BackupOffice): void {
-  if (findClosedLock(loadOptions(config).dataDir) !== undefined)
-    throw new ExplainedError('CONFLICT', explain('errors.backup.codeInUse'));
+  if (isEncrypted(config)) throw new ExplainedError('CONFLICT', explain('errors.backup.codeInUse'));
   removeRecoveryCode(register);
 }

@@ -235,7 +235,7 @@ async function adoptBefore(books: Books, options: CloseOptions): Promise<Adoptio
 async function checkMarketOpen({ client, market }: Books): Promise<void> {
   const { markets } = await client.call('market_list', {});
   const found = markets.find(({ id }) => id === market);
-  if (found !== undefined && found.terms?.[0]?.closed !== true) return;
+  if (found !== undefined && found.terms[0]?.closed !== true) return;
   throw new ExplainedError('UNKNOWN_MARKET', explain('errors.sharing.marketClosed', { market }));
 }
 

@@ -11,7 +11,6 @@ import { type OrderKey, type Settlement, SETTLEMENTS } from '../../../state/src/
 import type { AnyTable, Table } from '../../../state/src/table.js';
 import { World } from '../../../state/src/world.js';
 
-/** Five cents at three decimals of a price. */
 /** Five cents, with the demo's four decimals of a price. */
 const OVERCHARGE = 500_000n;
 

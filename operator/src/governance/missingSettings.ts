@@ -46,7 +46,7 @@ export async function fetchChainSettings(client: Pick<RpcClient, 'call'>): Promi
       client.call('chain_retention', {}),
     ]);
   const open = markets.flatMap((market) => {
-    const newest = market.terms?.at(-1);
+    const newest = market.terms.at(-1);
     return newest?.closed ? [] : configOf({ ...market, ...(newest && { params: newest.params }) });
   });
   const user = open.find(looksAtLines);

@@ -158,7 +158,7 @@ export async function createWithdrawal(
   const market = markets.find((one) => one.id === id);
   if (market === undefined)
     throw new ExplainedError('UNKNOWN_MARKET', explain('errors.votes.noMarket', { market: id }));
-  const all = market.terms ?? [];
+  const all = market.terms;
   const wantedMs =
     options.from === undefined ? BigInt(all.at(-1)?.from ?? 0) : timeIn(options.from);
   // The first entry is in force, or opens the market.
@@ -195,7 +195,7 @@ interface Newest extends Listed {
  * as they have it. Prices by the clock are those of no time of day there.
  */
 function newestOf(market: Listed | undefined): Newest | undefined {
-  const newest = market?.terms?.at(-1);
+  const newest = market?.terms.at(-1);
   return (
     market && {
       ...market,
@@ -211,7 +211,7 @@ const readAs = ({ parameters, scale }: Actor, json: object): MarketConfig => {
   return readMarket(json, '', {
     rules,
     priceDecimals: scale.price,
-    layout: parameters.layout ?? 'tree',
+    layout: parameters.layout,
   });
 };
 
