@@ -102,6 +102,13 @@ test('a store that was set aside is named, and is no fault', async (t) => {
   assert.ok(ok && findings.some(({ what }) => what.startsWith(folder)));
 });
 
+test('an unfinished restore is a fault, and the remedy finishes it', async (t) => {
+  write('restore.part', '');
+  t.after(() => rmSync(join(dir, 'restore.part')));
+  const { ok, findings } = await ask('--dir', dir);
+  assert.deepEqual([ok, findings[0]?.next], [false, `finish it: busbar setup --dir ${dir}`]);
+});
+
 test('a native module that is off, absent or broken is a warning with its cost', async (t) => {
   write('broken.node', 'not a library');
   const describe = (name: string): string =>

@@ -108,6 +108,8 @@ test('genesis new writes retention, notice, countersigning, sheets and four deci
 test('genesis new guesses no currency', async () => {
   const { message } = await run('new', nameFile(), '--name', 'park', ...KEYS, ...PRICES);
   assert.match(message, /required option '--currency/);
+  const blank = ['--name', 'park', '--currency', ' ', ...KEYS, ...PRICES];
+  assert.match((await run('new', nameFile(), ...blank)).message, /--currency: .* such as EUR/);
 });
 
 test('options replace the settings, and those that depend on them follow', async () => {

@@ -1,14 +1,21 @@
 // Safeguards that hold without any setting, also in a register that `setup` has not made.
 import assert from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
-import { test } from 'node:test';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
 import { parseDay } from '../../bills/src/sharing/calendar.js';
+import { isFollowed } from '../../community/src/backups/claim.js';
+import { createRecoveryCode } from '../../community/src/recovery/code.js';
 import { ROUTES } from '../../community/src/console/routeTable.js';
 import { writeCommunity } from '../../community/src/register/community.js';
 import { addMember, listMembers } from '../../community/src/register/members.js';
 import { savePoint } from '../../community/src/register/points.js';
 import { createDay, startCommunity } from '../../community/test/billedCommunity.js';
 import { DAY_MS } from '../../core/src/time.js';
+import { loadOptions } from '../../node/src/config.js';
+import { writeKeyFile } from '../../platform/src/keyfile.js';
+import { person, testGenesis } from '../../state/test/harness.js';
+import { listTaskFindings } from '../src/register/tasks.js';
 import { createRegisterFolder, searchFiles } from './registerFolder.js';
 
 test('a wrong date deletes no former member, although no option limits the clock', (t) => {
@@ -41,6 +48,47 @@ test('an erasure names the folders that were set aside, and deletes them on requ
   assert.notDeepEqual(searchFiles(root, 'Quenzel'), []);
   await json('members', 'erase', `${second}`, '--yes', '--delete-set-aside');
   assert.deepEqual([existsSync(aside), searchFiles(root, 'Pirol')], [false, []]);
+});
+
+test("an erasure leaves another community's folder that was set aside", async (t) => {
+  const { dir, register, write, json } = createRegisterFolder(t);
+  const { number } = register.transact(() => addMember(register, { name: 'Zora Quenzel' }));
+  const aside = `${dir}.set-aside-1`;
+  cpSync(dir, aside, { recursive: true });
+  write('node.set-aside-1/genesis.json', JSON.stringify(testGenesis([], { name: 'other' })));
+  const { remains } = await json('members', 'erase', `${number}`, '--yes', '--delete-set-aside');
+  assert.deepEqual([existsSync(aside), remains.join().includes(aside)], [true, false]);
+});
+
+/** A folder with a register and a node that may use an unencrypted key. */
+function createNodeFolder(t: TestContext, demo: boolean) {
+  const folder = createRegisterFolder(t);
+  const { seed: secret, key: publicKey } = person('v1');
+  writeKeyFile(join(folder.dir, 'key.json'), { kind: 'ed25519', secret, publicKey }, 'plain');
+  folder.write('node/genesis.json', JSON.stringify(testGenesis([], { demo })));
+  const options = 'name = "v1"\ndataDir = "data"\ngenesis = "genesis.json"\n';
+  const keys = '[keys]\nfile = "key.json"\nallowPlain = true\n';
+  return { ...folder, config: folder.write('node/node.toml', options + keys) };
+}
+
+test('keys.allowPlain waives the backups and their encryption only on a demo chain', async (t) => {
+  for (const demo of [true, false]) {
+    const { root, config, run } = createNodeFolder(t, demo);
+    assert.equal(isFollowed(config, loadOptions(config)), !demo);
+    const { code } = await run('backup', join(root, 'node.backup'));
+    assert.equal(code, demo ? undefined : 'NOT_READY');
+  }
+});
+
+test("doctor names a script's unencrypted backups until it has given the code", async (t) => {
+  const { root, dir, config, register, json } = createNodeFolder(t, false);
+  const listRemedies = async () => (await listTaskFindings(config)).map(({ next }) => next).join();
+  register.run('INSERT INTO backups VALUES (?, 0)', join(dir, 'backups', 'daily.backup'));
+  assert.doesNotMatch(await listRemedies(), /--recovery-code/);
+  await json('backup', join(root, 'plain.backup'));
+  assert.match(await listRemedies(), /busbar backup FILE --recovery-code/);
+  await json('backup', join(root, 'new.backup'), '--recovery-code', createRecoveryCode(register));
+  assert.doesNotMatch(await listRemedies(), /--recovery-code/);
 });
 
 test("a script's debit file leaves out an invoice that was never sent", async (t) => {

@@ -81,7 +81,7 @@ export async function readFolderSettings({ site }: Community): Promise<object> {
   return {
     correctsClosedDays: settings?.closedDays !== 'keep',
     roundsValues: settings === undefined || settings.roundsFromDay !== undefined,
-    needsEncryption: await site.useOffice(({ config }) => needsEncryption(config)),
+    needsEncryption: await site.useOffice(needsEncryption),
     backupProblem: continuous.problem,
   };
 }

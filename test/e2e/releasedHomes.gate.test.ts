@@ -52,6 +52,8 @@ for (const release of releases().filter((one) => listArchives(one, 'homes').leng
       'a confirmed period',
       async () => Number((await countPeriods()).confirmed) > Number(before.confirmed),
     );
+    // The recording skips weeks, so a neighbour is missing until it has signed again.
+    await street.awaitSignatures();
     await street.auditNow();
     for (const { attention } of await street.readStatuses())
       assert.deepEqual(

@@ -109,6 +109,16 @@ export class Street {
     return Number((await this.client.call('node_status', {})).time);
   }
 
+  /** Waits until the chain has every home's signature of the newest checkpoint. */
+  async awaitSignatures(): Promise<void> {
+    const { checkpoint } = await this.client.call('chain_confirmation', {});
+    for (const { account } of await this.readStatuses())
+      await this.waitFor("the neighbours' signatures", async () => {
+        const found = await this.client.call('chain_countersignatures', { account });
+        return found.height === checkpoint?.height && found.signatures.length === HOMES.length - 1;
+      });
+  }
+
   /** Restarts the homes, because a running one audits only every half period. */
   async auditNow(): Promise<void> {
     const timeMs = await this.#readTimeMs();

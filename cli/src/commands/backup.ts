@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
+import { isDemoNode } from '../../../node/src/process/genesisFile.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
 import {
   findKeptPassword,
@@ -16,7 +17,11 @@ import { printDiagnostic, printJson, printLine } from '../../../platform/src/pri
 import { backUpRegister } from '../../../community/src/backups/register.js';
 import { hasRegister, useRegister } from '../../../community/src/office/openRegister.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
-import { isEncrypted, requireEncryption } from '../../../community/src/recovery/encryption.js';
+import {
+  isEncrypted,
+  listWholeFiles,
+  requireEncryption,
+} from '../../../community/src/recovery/encryption.js';
 import { exportSnapshot } from '../snapshot/snapshotFile.js';
 import { withNode } from '../options/node.js';
 import { withPassword } from '../options/signing.js';
@@ -53,10 +58,10 @@ export function register(program: Command): void {
 /** Whole files that an earlier release has written go on until the operator has typed the code. */
 async function checkEncryption(config: string, code: string | undefined): Promise<void> {
   const dir = findRegisterDir({ config });
-  if (dir === undefined || !hasRegister(dir)) return;
+  if (dir === undefined || !hasRegister(dir) || isDemoNode(loadOptions(config))) return;
   await useRegister(dir, async (register) => {
     if (isEncrypted(config)) return;
-    const goesOn = register.get("SELECT 1 FROM backups WHERE path NOT LIKE '%.point'");
+    const goesOn = listWholeFiles(register).length > 0;
     if (code !== undefined || !goesOn) return requireEncryption({ config, register }, code);
     printDiagnostic('This backup is not encrypted. Give --recovery-code once to encrypt all.');
   });
@@ -72,7 +77,7 @@ async function backup(file: string, options: BackupOptions): Promise<void> {
       'no node was named: give --dir DIR, the directory that contains its node.toml',
     );
   const node = loadOptions(config);
-  if (!node.keys.allowPlain) await checkEncryption(config, options.recoveryCode);
+  await checkEncryption(config, options.recoveryCode);
   // A centre with a console may be the only node, and nobody has ever seen its password.
   const hasBlocks = node.console !== undefined;
   const kept = hasBlocks ? findKeptPassword(keyFileOf(node)) : undefined;

@@ -6,6 +6,7 @@ import { findRunDir } from '../../../launcher/src/setup/defaultDir.js';
 import { findFolders, findRole } from '../../../launcher/src/server/folders.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { Examined } from '../../../operator/src/doctor/examine.js';
+import { worstFirst } from '../../../operator/src/doctor/finding.js';
 import { nodePaths } from '../../../lab/src/network/files.js';
 import { openNetwork } from '../../../lab/src/network/network.js';
 import {
@@ -85,7 +86,7 @@ async function examineSubject(
   const examined = await examine({ ...subject, tell });
   if (subject.config === undefined || hasFault(examined)) return examined;
   const { listTaskFindings } = await import('../register/tasks.js');
-  const findings = [...examined.findings, ...(await listTaskFindings(subject.config))];
+  const findings = worstFirst([...examined.findings, ...(await listTaskFindings(subject.config))]);
   return { ...examined, findings };
 }
 

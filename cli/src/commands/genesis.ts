@@ -150,6 +150,8 @@ function createSettings(o: NewOptions): GenesisJson {
   const given = createMarketJson(o.market, o, { version: NEWEST_VERSION, priceDecimals });
   const market = placeMarket(given, feeder, 'give --feeder FILE');
   const { currency, gridCreditLimit } = o;
+  if (currency.trim() === '')
+    throw new ProtocolError('USAGE', '--currency: expected a name, such as EUR');
   const consensus = consensusJson(o.consensus);
   const settings = createChainSettings({ currency, priceDecimals, market, consensus });
   return {

@@ -1,5 +1,7 @@
 // The tasks of a community's folder in a terminal: `doctor` names them, and `upgrade settings`
 // does the one that needs no recovery code.
+import { dirname } from 'node:path';
+import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
 import { isRegisterCurrent, useRegister } from '../../../community/src/office/openRegister.js';
 import { findRegisterDir } from '../../../community/src/office/registerDir.js';
 import { listFolderTasks } from '../../../community/src/console/folderTasks.js';
@@ -10,7 +12,7 @@ import { printFixed } from '../../../core/src/decimal.js';
 import { formatCount } from '../../../core/src/plural.js';
 import { loadOptions } from '../../../node/src/config.js';
 import type { NodeOptions } from '../../../operator/src/connection/client.js';
-import type { Finding } from '../../../operator/src/doctor/finding.js';
+import { type Finding, fault } from '../../../operator/src/doctor/finding.js';
 import { createSettingFinding } from '../../../operator/src/doctor/settings.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 
@@ -23,6 +25,9 @@ function findCurrentRegister(options: NodeOptions): string | undefined {
 }
 
 export async function listTaskFindings(config: string): Promise<Finding[]> {
+  const own = dirname(config);
+  if (isRestoreUnfinished(own))
+    return [fault('files', 'a restore is unfinished', `finish it: busbar setup --dir ${own}`)];
   const dir = findCurrentRegister({ config });
   if (dir === undefined) return [];
   const tasks = await useRegister(
@@ -34,7 +39,9 @@ export async function listTaskFindings(config: string): Promise<Finding[]> {
   return tasks.flatMap((task) => {
     if (task.name === 'closedDays')
       return createSettingFinding(task, 'Run: busbar upgrade settings');
-    return hasConsole ? createSettingFinding(task, 'Open the console, and go to Settings.') : [];
+    if (hasConsole) return createSettingFinding(task, 'Open the console, and go to Settings.');
+    const next = 'Run: busbar backup FILE --recovery-code CODE';
+    return task.name === 'encryption' ? createSettingFinding(task, next) : [];
   });
 }
 

@@ -14,7 +14,7 @@ import {
 } from '../../../node/src/backup/state.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { makeDirectory } from '../../../platform/src/directory.js';
-import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
+import { isDemoNode, readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { locateRegister } from '../register/database.js';
 
@@ -22,8 +22,9 @@ import { locateRegister } from '../register/database.js';
  * Whether the node has a register, whose changes and blocks are then backed up as they happen. The
  * node of a demo makes only the restore points that release its documents.
  */
-export const isFollowed = (config: string, { console: site, keys }: NodeOptions): boolean =>
-  !keys.allowPlain && (site !== undefined || existsSync(locateRegister(dirname(config)).database));
+export const isFollowed = (config: string, options: NodeOptions): boolean =>
+  (options.console !== undefined || existsSync(locateRegister(dirname(config)).database)) &&
+  !isDemoNode(options);
 
 /** Marks a restored folder whose node has not yet been told from which height it may sign. */
 export const RESTORED = 'restore.part';

@@ -8,7 +8,7 @@ import { findSettings } from '../register/settings.js';
 type Folder = Pick<Office, 'register' | 'config'>;
 
 const IS_MISSING = {
-  encryption: ({ config }: Folder) => needsEncryption(config),
+  encryption: needsEncryption,
   recoveryCode: ({ register }: Folder) => findRecoveryKey(register) === undefined,
   closedDays: ({ register }: Folder) => findSettings(register)?.closedDays === 'keep',
 };

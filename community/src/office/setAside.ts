@@ -1,15 +1,22 @@
 // Earlier folders of this community, and damaged stores, that were set aside. They keep a whole
 // register or old blocks, which no erasure reaches.
-import { existsSync, globSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { locateRegister, type Register } from '../register/database.js';
+
+function readGenesisText(dir: string): string | undefined {
+  const file = join(dir, 'genesis.json');
+  return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+}
 
 export function listSetAside({ dir }: Register): string[] {
   const [parent, name] = [dirname(resolve(dir)), basename(resolve(dir))];
   const communities = readdirSync(parent)
     .filter((one) => /^(.*)\.(set-aside|unused)-\d+$/.exec(one)?.[1] === name)
     .map((one) => join(parent, one))
-    .filter((folder) => existsSync(locateRegister(folder).folder));
+    .filter((folder) => existsSync(locateRegister(folder).folder))
+    // Another community may have used this folder before.
+    .filter((folder) => [undefined, readGenesisText(dir)].includes(readGenesisText(folder)));
   const stores = globSync('data/store.set-aside*', { cwd: dir }).map((one) => resolve(dir, one));
   return [...communities, ...stores];
 }

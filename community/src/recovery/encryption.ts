@@ -1,4 +1,5 @@
 // Encrypts backups under the recovery code (docs/operators/backup.md).
+import { relative } from 'node:path';
 import { toHex } from '../../../core/src/bytes.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -11,8 +12,10 @@ import {
 } from '../../../node/src/backup/lock.js';
 import { findBackupProblem, findState } from '../../../node/src/backup/state.js';
 import { loadOptions } from '../../../node/src/config.js';
+import { isDemoNode } from '../../../node/src/process/genesisFile.js';
 import { updateClaim } from '../backups/claim.js';
 import type { BackupOffice } from '../backups/continuous.js';
+import type { Register } from '../register/database.js';
 import {
   createRecoveryCode,
   findRecoveryKey,
@@ -59,12 +62,20 @@ export async function requireEncryption(office: BackupOffice, code?: string): Pr
     throw new ExplainedError('NOT_READY', explain('errors.backup.notEncrypted'));
 }
 
+/** The paths of the backups that were written as one file. */
+export const listWholeFiles = (register: Register): string[] =>
+  register
+    .all<{ path: string }>("SELECT path FROM backups WHERE path NOT LIKE '%.point'")
+    .map(({ path }) => path);
+
 /** Whether backups leave the community's folder unencrypted, as earlier releases allowed. */
-export function needsEncryption(config: string): boolean {
-  const { dataDir, console: site } = loadOptions(config);
+export function needsEncryption({ config, register }: BackupOffice): boolean {
+  const options = loadOptions(config);
   const isOutside =
-    site?.backups !== undefined || findState(dataDir, 'saved')?.isOnSameDisk === false;
-  return isOutside && findClosedLock(dataDir) === undefined;
+    options.console?.backups !== undefined ||
+    findState(options.dataDir, 'saved')?.isOnSameDisk === false ||
+    listWholeFiles(register).some((path) => relative(register.dir, path).startsWith('..'));
+  return isOutside && !isEncrypted(config) && !isDemoNode(options);
 }
 
 /** Returns a new code, which also opens the encrypted backups. */

@@ -26,3 +26,7 @@ export const readOwnGenesis = ({ genesis, dataDir }: NodeOptions): Genesis =>
   readGenesisFile(genesis ?? join(dataDir, 'genesis.json'), {
     checkedBefore: checkedBefore(dataDir),
   });
+
+/** Whether the node runs a demo chain with an unencrypted key. Throws GENESIS. */
+export const isDemoNode = (options: NodeOptions): boolean =>
+  options.keys.allowPlain && readOwnGenesis(options).demo;

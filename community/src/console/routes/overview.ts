@@ -45,7 +45,7 @@ export const overviewRoutes = {
           findEdaSettings(register) !== undefined ||
           (findSettings(register) !== undefined && readCommunity(register).country === 'AT'),
         /** Its backups leave its folder unencrypted, so the page asks for the recovery code. */
-        needsEncryption: needsEncryption(config),
+        needsEncryption: needsEncryption({ config, register }),
         hasTies: (await client.call('tie_list', {})).ties.length > 0,
       };
     },
