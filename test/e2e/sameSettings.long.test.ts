@@ -186,6 +186,7 @@ const CHOSEN = /^(clock\.|market\.periodMs|market\.params\.(fixedPrice|feedIn|re
 /** The settings that no proposal can be prepared for, by the name under which they are listed. */
 const UNCHANGEABLE: Readonly<Record<string, RegExp>> = {
   priceDecimals: /^(money\.priceDecimals|market\.params\.tick)$/,
+  idleBlocks: /^consensus\.maxIdleMs$/,
 };
 
 async function confirmInBrowser(t: TestContext, community: Community): Promise<void> {
@@ -194,6 +195,9 @@ async function confirmInBrowser(t: TestContext, community: Community): Promise<v
   const ui = new ConsolePage(() => '');
   ui.page = await ui.open(browser, `${community.site.url}console/`);
   await ui.signIn();
+  // It once wrote an unencrypted file outside its folder, so the page asks for the recovery code.
+  await ui.findDialog().waitFor();
+  await ui.page.keyboard.press('Escape');
   await ui.see(`that are missing here: ${(await listTaskNames(community)).length}`);
   await ui.goTo('Settings');
   await ui.see('What a new community has');

@@ -1,12 +1,13 @@
 // Earlier folders of this community, and damaged stores, that were set aside. They keep a whole
 // register or old blocks, which no erasure reaches.
-import { existsSync, globSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { readTextFile } from '../../../platform/src/textFile.js';
 import { locateRegister, type Register } from '../register/database.js';
 
 function readGenesisText(dir: string): string | undefined {
   const file = join(dir, 'genesis.json');
-  return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+  return existsSync(file) ? readTextFile(file) : undefined;
 }
 
 export function listSetAside({ dir }: Register): string[] {

@@ -8,6 +8,7 @@ import {
   type ParamName,
 } from '../../../core/src/markets.js';
 import { hasTrait } from '../../../core/src/mechanismTraits.js';
+import { DEFAULT_CONSENSUS } from '../../../core/src/params.js';
 import { findFirstVersion, NEWEST_VERSION, supports } from '../../../core/src/rules.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
@@ -20,6 +21,7 @@ export interface ChainSettings {
   readonly version: number;
   readonly layout: string | undefined;
   readonly priceDecimals: number;
+  readonly maxIdleMs: number;
   readonly checkpointMinutes: number;
   readonly nodeRetentionDays: number;
   readonly noticeDays: number;
@@ -38,7 +40,7 @@ export const readChainSettings = (genesis: Genesis): ChainSettings => ({
 });
 
 export async function fetchChainSettings(client: Pick<RpcClient, 'call'>): Promise<ChainSettings> {
-  const [{ version, layout, money }, { markets, notice }, confirmation, retention] =
+  const [{ version, layout, money, consensus }, { markets, notice }, confirmation, retention] =
     await Promise.all([
       client.call('chain_parameters', {}),
       client.call('market_list', {}),
@@ -55,6 +57,7 @@ export async function fetchChainSettings(client: Pick<RpcClient, 'call'>): Promi
     version: Number(version),
     layout,
     priceDecimals: Number(money.priceDecimals),
+    maxIdleMs: Number(consensus.maxIdleMs),
     checkpointMinutes: Number(confirmation.checkpointMinutes),
     nodeRetentionDays: Number(retention.nodeDays),
     noticeDays: Number(notice?.days ?? 0),
@@ -110,6 +113,7 @@ export const SETTING_WAYS = {
   creditOnly: 'never',
   adaptiveRounds: 'never',
   priceDecimals: 'never',
+  idleBlocks: 'never',
 } as const;
 export type SettingName = keyof typeof SETTING_WAYS;
 
@@ -180,6 +184,8 @@ export function listMissingSettings(chain: ChainSettings): MissingSetting[] {
     chain.noticeDays === 0 && createMissing('leastNotice', findFirstVersion('leastNotice')),
     chain.nodeRetentionDays === 0 && createMissing('retention', findFirstVersion('retention')),
     chain.priceDecimals < SETUP_CHAIN.priceDecimals && createMissing('priceDecimals'),
+    // Any other value was the founders' choice.
+    chain.maxIdleMs === DEFAULT_CONSENSUS.maxIdleMs && createMissing('idleBlocks'),
   ].filter((one) => one !== false);
   const order: readonly string[] = Object.keys(SETTING_WAYS);
   return [...ofChain, ...markets.flatMap((one) => listMissingOfMarket(one, chain.hasFeeder))].sort(
