@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { z } from 'zod';
 import { defineMeta } from '../../community/src/register/database.js';
-import { readSettings } from '../../community/src/register/settings.js';
+import { readSettings, writeSettings } from '../../community/src/register/settings.js';
+import { openBooks } from '../../community/src/sharing/books.js';
+import { correctClosedDays, previewClosedDays } from '../../community/src/sharing/closedDays.js';
 import { listRuns } from '../../community/src/sharing/frozen.js';
 import { formatNotice } from '../../bills/src/sharing/notices.js';
 import {
@@ -82,6 +84,24 @@ test('sharing init bills the delivered shares, corrects closed days and rounds',
     [key, fallbackKey, closedDays, roundsFromDay],
     ['as-delivered', 'dynamic', 'correct', 0],
   );
+});
+
+test('the preview of closed days shows the corrections that the next run issues', async (t) => {
+  const community = await start(t, LIKE_SETUP);
+  const { register, actor } = community;
+  writeSettings(register, { ...readSettings(register), closedDays: 'keep' });
+  community.import(...[DAY_1, DAY_2].flatMap(createMetered));
+  await community.close(DAY_1);
+  community.import(...[DAY_1, DAY_2].flatMap((day) => createRows(day, 'shared', '10', '6', '4')));
+  const preview = await previewClosedDays(await openBooks(register, actor.client));
+  const expected = ['M2 correction 20', 'M3 correction -20'];
+  assert.deepEqual(
+    preview.map(({ member, cents }) => `M${member} correction ${cents}`),
+    expected,
+  );
+  assert.deepEqual([readSettings(register).closedDays, listRuns(register).length], ['keep', 1]);
+  correctClosedDays(register);
+  assert.deepEqual(listAmounts(await community.close(DAY_2)).slice(3), expected);
 });
 
 test('the fallback key bills until shares arrive, and they correct a closed day', async (t) => {

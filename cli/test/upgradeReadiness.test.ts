@@ -38,7 +38,7 @@ test('consensus 8.6d: an upgrade is proposed once all know it, or with --yes', a
   assert.notEqual(await readOpen(), before);
 });
 
-test('upgrade settings asks with one line for each setting', async (t) => {
+test('upgrade settings asks with one line for each setting, and proposes', async (t) => {
   const validators = [{ name: 'v1', organisation: 'v1', publicKey: toHex(person('v1').key) }];
   const genesis = testGenesis(['ann'], { format: 9, validators });
   const node = await TestNode.start({ genesis, modules: [upgrade], keys: ['v1'] });
@@ -48,4 +48,8 @@ test('upgrade settings asks with one line for each setting', async (t) => {
   const run = (...args: string[]) =>
     node.run(['upgrade', ...args, '--dir', node.dir, '--key', node.file('v1.json')]);
   assert.match((await run('settings')).said, /^Proposing:\n {2}The newest rules\./m);
+  const { proposed, left } = JSON.parse((await run('settings', '--yes', '--json')).out);
+  assert.deepEqual(proposed[0].settings, ['rules']);
+  // Retention deletes data, so it has a confirmation of its own.
+  assert.deepEqual(left[0], { name: 'retention', market: '', state: 'ready' });
 });

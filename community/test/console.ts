@@ -9,7 +9,7 @@
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readTaggedJson, writeTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
@@ -88,6 +88,7 @@ export class TestConsole {
 
   /** Encrypts the backups under a new recovery code, which it returns, and moves them. */
   async moveBackups(folder: string): Promise<string> {
+    mkdirSync(folder, { recursive: true });
     const { code } = await this.call('recovery_newCode', {});
     await this.call('backups_setFolder', { folder, code });
     return code;

@@ -1,5 +1,5 @@
 // Clearing and settlement in parts (consensus 5a.7): what can happen between two parts. The results
-// of random books are compared in whole/batchSizes.gate.test.ts.
+// of random books are compared in whole/batchSizes.long.test.ts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';

@@ -135,7 +135,7 @@ const EXAMPLES: Record<string, Example> = {
 };
 
 const RUN_ELSEWHERE: readonly (readonly [options: RegExp, file: string])[] = [
-  [/^--paper 00[0-4]$/, 'paperDemos.gate'],
+  [/^--paper 00[0-4]$/, 'paperDemos.long'],
   [/^--market sharing( --dir month)?$/, 'sharingDemo.long'],
   [/^--regions 2( --from 21 --periods 8)?$/, 'regionsDemo.long'],
   [/^--dir my-net --rate 360$/, 'pages.long'],

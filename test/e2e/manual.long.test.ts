@@ -57,7 +57,7 @@ test('a sharing community survives each accident', onLinux, async (t) => {
   await step('a forgotten password', () => sharing.losePassword(first));
   await step('a full disk', () => sharing.fillDisk(first));
   await step('a damaged store', () => sharing.restoreDamagedStore(first));
-  await step('a lost backup disk', () => sharing.loseBackupDisk(first));
+  await step('a lost backup disk', () => sharing.loseBackupDisk(first, code));
   const centre = await step('a wrong clock', () => sharing.repairClock(first, code));
   const others = await step('neighbours validate', () => neighbours.addValidators(centre));
   await step('an audit', () => neighbours.auditBooks(centre, others[0]));

@@ -16,7 +16,7 @@ const SEEDS = 40;
  * These reach the rare cases that the first seeds miss. A change of the rules changes what each
  * seed draws; the test then searches further seeds, and prints those that belong in this list.
  */
-const RARE_SEEDS = [42, 50, 67, 91, 126, 152, 181, 191, 261];
+const RARE_SEEDS = [42, 49, 50, 67, 91, 126, 152, 181, 191, 261];
 const MAX_SEEDS = 500;
 /** Departures double the time of a seed. */
 const DEPARTURE_SEEDS = [9, 10, 14, 17, 21];

@@ -163,6 +163,9 @@ export async function changeMarkets(centre: Computer): Promise<void> {
   await centre.type('regulator: busbar page', /http/, {
     fill: { 'https://node.example': url, TOKEN: token },
   });
+  // A new community has the newest rules and settings.
+  await centre.type('upgrade: upgrade propose', /the newest/, { status: 2 });
+  await centre.type('upgrade: upgrade settings', /every setting/);
   await propose(centre, 'tariffs: tariffs=');
   await propose(centre, 'tariffs: --mechanism uniform');
   await centre.type('regulator: keys new', /public key/, {
@@ -172,9 +175,6 @@ export async function changeMarkets(centre: Computer): Promise<void> {
   await propose(centre, 'dso-program: appoint grid');
   await propose(centre, 'dso-program: grid feeder');
   await propose(centre, 'dso-program: market propose', { street: 'hill' });
-  // A new community has the newest rules and settings.
-  await centre.type('upgrade: upgrade propose', /the newest/, { status: 2 });
-  await centre.type('upgrade: upgrade settings', /every setting/);
   await propose(centre, 'validators: elect quarter');
   await centre.type('validators: validator election', /A term lasts 2190 h/);
 }

@@ -116,10 +116,10 @@ export async function restoreDamagedStore(centre: Computer): Promise<void> {
   await checkWorking(centre);
 }
 
-export async function loseBackupDisk(centre: Computer): Promise<void> {
+export async function loseBackupDisk(centre: Computer, code: string): Promise<void> {
   const [disk, next] = [join(centre.home, 'disk'), join(centre.home, 'next-disk')];
   for (const folder of [disk, next]) mkdirSync(folder);
-  await centre.site.moveBackups(disk);
+  await centre.site.call('backups_setFolder', { folder: disk, code });
   renameSync(disk, `${disk}-unplugged`);
   await assert.rejects(centre.site.call('backups_create', {}), /under Settings, Backups/);
   await centre.site.call('backups_setFolder', { folder: next });

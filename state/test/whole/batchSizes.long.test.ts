@@ -1,5 +1,6 @@
 // No result depends on the size of a batch (consensus 5a.7): a random history is executed with the
 // protocol's size and with a tiny one, and both chains must have the same values after each block.
+// The gate runs: /random histories/
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ChainMs } from '../../../core/src/amount.js';

@@ -1,5 +1,6 @@
 // `busbar demo --paper` on real nodes: each story agrees with the paper's own figures and with the
 // run's bills, and each run fails once its mechanisms are switched off.
+// The gate runs: /^00\d: /
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
 // A few seeds of the generated thefts. main.ts runs more.
+// The gate runs: /thefts|older node/
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SECOND_SEED } from '../../../test/seed.js';

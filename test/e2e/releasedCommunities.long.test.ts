@@ -1,6 +1,7 @@
 // A community that a release set up goes on with today's build: its folder opens, its backups are
 // restored, members, invoices, payments and the ledger are as they were, its saved profile reads
 // the same values, and the next days are billed.
+// The gate runs: /of the last release/
 import assert from 'node:assert/strict';
 import {
   cpSync,
@@ -138,9 +139,12 @@ async function assertReissueStands({ site }: Community): Promise<void> {
   assert.equal(account.at(-1)?.balanceCents, 0n);
 }
 
+const name = (release: string): string =>
+  release === releases().at(-1) ? 'the last release' : release;
+
 for (const release of releases())
   for (const kind of listArchives(release, 'communities'))
-    test(`the ${kind} community of ${release} is restored, opens and bills on`, async (t) => {
+    test(`the ${kind} community of ${name(release)} is restored and bills on`, async (t) => {
       const parent = mkdtempSync(join(tmpdir(), 'busbar-community-'));
       unpackArchive(release, `communities/${kind}`, parent);
       const recorded: Recorded = JSON.parse(readFileSync(join(parent, 'recorded.json'), 'utf8'));
