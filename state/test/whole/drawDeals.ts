@@ -101,7 +101,7 @@ export const DEAL_GENERATORS = {
   sign,
   gridData,
   confirm: {
-    rate: 0.45,
+    rate: 0.15,
     finishes: true,
     draw: (scene) =>
       listContracts(scene, ['DELIVERED'], 0.5).map(({ id, key, value }) => [

@@ -20,6 +20,8 @@ const RARE_SEEDS = [42, 49, 50, 67, 91, 126, 152, 181, 191, 261];
 const MAX_SEEDS = 500;
 /** Departures double the time of a seed. */
 const DEPARTURE_SEEDS = [9, 10, 14, 17, 21];
+/** With this number of blocks, the seed has a buyer who confirms a delivered contract. */
+const LENGTHS = new Map([[181, 300]]);
 const PROGRESS_EVERY = 10;
 
 function assertPasses(seed: number, options: ScenarioOptions = {}): Coverage {
@@ -35,7 +37,8 @@ test('random histories pass every check, and exercise every kind, step and param
   for (const seed of new Set([...all.slice(0, SEEDS), ...RARE_SEEDS, ...all])) {
     const missing = coverage.listMissing();
     if (done >= SEEDS && missing.length === 0) break;
-    coverage.add(assertPasses(seed, { hasDepartures: DEPARTURE_SEEDS.includes(seed) }));
+    const options = { hasDepartures: DEPARTURE_SEEDS.includes(seed), length: LENGTHS.get(seed) };
+    coverage.add(assertPasses(seed, options));
     const reached = missing.filter((name) => coverage.counts.has(name));
     if (seed > SEEDS && reached.length > 0) t.diagnostic(`seed ${seed}: ${reached.join(', ')}`);
     // The test runner ends a file that prints nothing for long.
