@@ -1,5 +1,5 @@
 // The tasks of a community's folder in a terminal: `doctor` names them, and `upgrade settings`
-// does the one that needs no recovery code.
+// does the one that needs no recovery code. An unfinished restore comes before all of them.
 import { dirname } from 'node:path';
 import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
 import { isRegisterCurrent, useRegister } from '../../../community/src/office/openRegister.js';
