@@ -102,7 +102,7 @@ test('a store that was set aside is named, and is no fault', async (t) => {
   assert.ok(ok && findings.some(({ what }) => what.startsWith(folder)));
 });
 
-test('an unfinished restore is a fault, and the remedy finishes it', async (t) => {
+test('an unfinished restore is a fault, with the command that finishes it', async (t) => {
   write('restore.part', '');
   t.after(() => rmSync(join(dir, 'restore.part')));
   const { ok, findings } = await ask('--dir', dir);
