@@ -71,6 +71,15 @@ function createNodeFolder(t: TestContext, demo: boolean) {
   return { ...folder, config: folder.write('node/node.toml', options + keys) };
 }
 
+test('an erasure leaves a folder that was set aside and names no chain', async (t) => {
+  const { dir, register, json } = createNodeFolder(t, true);
+  const { number } = register.transact(() => addMember(register, { name: 'Zora Quenzel' }));
+  const aside = `${dir}.set-aside-1`;
+  cpSync(dir, aside, { recursive: true, filter: (path) => !path.endsWith('genesis.json') });
+  await json('members', 'erase', `${number}`, '--yes', '--delete-set-aside');
+  assert.ok(existsSync(aside));
+});
+
 test('keys.allowPlain waives the backups and their encryption only on a demo chain', async (t) => {
   for (const demo of [true, false]) {
     const { root, config, run } = createNodeFolder(t, demo);

@@ -5,8 +5,10 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { readTextFile } from '../../../platform/src/textFile.js';
 import { locateRegister, type Register } from '../register/database.js';
 
+const GENESIS = 'genesis.json';
+
 function readGenesisText(dir: string): string | undefined {
-  const file = join(dir, 'genesis.json');
+  const file = join(dir, GENESIS);
   return existsSync(file) ? readTextFile(file) : undefined;
 }
 
@@ -17,16 +19,16 @@ export function listSetAside({ dir }: Register): string[] {
     .map((one) => join(parent, one))
     .filter((folder) => existsSync(locateRegister(folder).folder))
     // Another community may have used this folder before.
-    .filter((folder) => [undefined, readGenesisText(dir)].includes(readGenesisText(folder)));
+    .filter((folder) => readGenesisText(folder) === readGenesisText(dir));
   const stores = globSync('data/store.set-aside*', { cwd: dir }).map((one) => resolve(dir, one));
   return [...communities, ...stores];
 }
 
 export function deleteSetAside(register: Register): void {
   for (const folder of listSetAside(register)) {
-    // The register goes last, so that an interrupted deletion is offered again.
-    const own = basename(locateRegister(folder).folder);
-    for (const name of [...readdirSync(folder).filter((one) => one !== own), ''])
+    // These two go last, so that an interrupted deletion is offered again.
+    const last = [basename(locateRegister(folder).folder), GENESIS];
+    for (const name of [...readdirSync(folder).filter((one) => !last.includes(one)), ...last, ''])
       rmSync(join(folder, name), { recursive: true, force: true });
   }
 }
