@@ -110,6 +110,7 @@ test('genesis new guesses no currency', async () => {
   assert.match(message, /required option '--currency/);
   const blank = ['--name', 'park', '--currency', ' ', ...KEYS, ...PRICES];
   assert.match((await run('new', nameFile(), ...blank)).message, /--currency: .* such as EUR/);
+  assert.equal((await found('--currency', ' EUR ')).currency, 'EUR');
 });
 
 test('options replace the settings, and those that depend on them follow', async () => {

@@ -149,14 +149,13 @@ function createSettings(o: NewOptions): GenesisJson {
   const feeder = o.feeder === undefined ? [] : readFeederFile(o.feeder);
   const given = createMarketJson(o.market, o, { version: NEWEST_VERSION, priceDecimals });
   const market = placeMarket(given, feeder, 'give --feeder FILE');
-  const { currency, gridCreditLimit } = o;
-  if (currency.trim() === '')
-    throw new ProtocolError('USAGE', '--currency: expected a name, such as EUR');
+  const currency = o.currency.trim();
+  if (currency === '') throw new ProtocolError('USAGE', '--currency: expected a name, such as EUR');
   const consensus = consensusJson(o.consensus);
   const settings = createChainSettings({ currency, priceDecimals, market, consensus });
   return {
     ...settings,
-    money: { ...settings.money, gridCreditLimit },
+    money: { ...settings.money, gridCreditLimit: o.gridCreditLimit },
     ...(feeder.length > 0 && { feeder: feederJson(feeder) }),
   };
 }
