@@ -31,8 +31,8 @@ export async function openStored(t: TestContext, release: string, archive: strin
 }
 
 /** Returns its output, whatever it finds. */
-export async function runDoctor(community: Community): Promise<string> {
-  const args = ['doctor', '--dir', community.dir];
+export async function runDoctor(community: Community, dir = community.dir): Promise<string> {
+  const args = ['doctor', '--dir', dir];
   return community.run(...args).catch((error) => error.stdout || assert.fail(error));
 }
 

@@ -15,6 +15,7 @@ import { TestNode } from '../../cli/test/testNode.js';
 import { toHex } from '../../core/src/bytes.js';
 import { CHAIN_MECHANISMS, type Mechanism } from '../../core/src/markets.js';
 import { hasTrait } from '../../core/src/mechanismTraits.js';
+import { NEWEST_VERSION } from '../../core/src/rules.js';
 import { openDevNetwork } from '../../lab/src/demo/devNetwork.js';
 import { type Difference, TEST_DIFFERENCES } from '../../lab/src/network/differences.js';
 import { streetsOf } from '../../lab/src/network/layout.js';
@@ -26,12 +27,14 @@ import { USUAL_PORTS } from '../../launcher/src/setup/ports.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
 import { openClient } from '../../operator/src/connection/client.js';
 import { usesFeeder } from '../../operator/src/genesis/newMarket.js';
+import { changesOf } from '../../operator/src/governance/changeList.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { writeKeyFile } from '../../platform/src/keyfile.js';
 import { person } from '../../state/test/harness.js';
 import { noBrowser, openBrowser } from '../browser.js';
-import type { Community } from '../released/community.js';
-import { listArchives, releases } from '../released/stored.js';
+import { Community } from '../released/community.js';
+import { MACHINES, moveMachines, Nodes, readBalances } from '../released/handBuilt.js';
+import { listArchives, releases, unpackArchive } from '../released/stored.js';
 import { createTempFolder } from '../support/tempFolder.js';
 import { ConsolePage } from './consolePage.js';
 import {
@@ -189,6 +192,11 @@ const UNCHANGEABLE: Readonly<Record<string, RegExp>> = {
   idleBlocks: /^consensus\.maxIdleMs$/,
 };
 
+const listUnnamed = (settings: EffectiveSettings, expected: EffectiveSettings, named: RegExp[]) =>
+  listDifferingSettings(settings, expected)
+    .filter((name) => !named.some((pattern) => pattern.test(name)))
+    .map((name) => `${name}: ${settings[name]}, not ${expected[name]}`);
+
 async function confirmInBrowser(t: TestContext, community: Community): Promise<void> {
   const browser = await openBrowser();
   t.after(() => browser.close());
@@ -255,13 +263,72 @@ for (const { release, archive } of STORED)
     const expected = await readSettings(await foundBySetup(mechanism));
     const { others } = await community.site.call('settings_missing', {});
     const named = [CHOSEN, ...others.flatMap(({ name }) => UNCHANGEABLE[name] ?? [])];
-    assert.deepEqual(
-      listDifferingSettings(settings, expected)
-        .filter((name) => !named.some((pattern) => pattern.test(name)))
-        .map((name) => `${name}: ${settings[name]}, not ${expected[name]}`),
-      [],
-    );
+    assert.deepEqual(listUnnamed(settings, expected, named), []);
     const rest = await runDoctor(community);
     assert.equal(rest.split('missing: ').length - 1, others.length, rest);
     for (const { title } of others) assert.ok(rest.includes(formatEnglish(title)), rest);
+  });
+
+const listMissing = async (community: Community): Promise<string[]> =>
+  (await runDoctor(community, 'centre')).match(/(?<=missing: )[^.]+/g) ?? [];
+
+for (const release of releases().filter((one) => listArchives(one, 'handBuilt').length > 0))
+  test(`votes give the consortium of ${release} the settings of a new one`, async (t) => {
+    const parent = createTempFolder('consortium');
+    unpackArchive(release, 'handBuilt/consortium', parent);
+    const { stoppedMs, balances } = JSON.parse(readFileSync(join(parent, 'recorded.json'), 'utf8'));
+    const [community, nodes] = [new Community(parent, PROGRAM, stoppedMs), new Nodes(parent)];
+    t.after(() => nodes.stop());
+    await moveMachines(parent);
+    await Promise.all(MACHINES.map((name) => nodes.start(community, name)));
+    const client = nodes.openClient('centre');
+    const runOn = (name: string, ...args: string[]) =>
+      community.run(...args, '--dir', name, '--password-file', 'password', '--yes');
+    const pass = async (...command: string[]) => {
+      await runOn('centre', ...command);
+      const open = await changesOf(client, { open: true });
+      assert.notDeepEqual(open, []);
+      for (const { id } of open)
+        await Promise.all(['v1', 'v2'].map((name) => runOn(name, 'approve', id)));
+      await nodes.waitFor(
+        'the votes',
+        async () => (await changesOf(client, { open: true })).length === 0,
+      );
+    };
+
+    const before = await listMissing(community);
+    await pass('upgrade', 'settings');
+    await pass('retention', 'propose');
+    await nodes.waitFor(
+      'the layout',
+      async () => (await client.call('chain_parameters', {})).layout === 'sheets',
+    );
+    await pass('upgrade', 'settings');
+    // Its home never reports, so the rules wait until the operator accepts that it will stop.
+    const readNextRules = async () => (await client.call('node_status', {})).rules.next?.version;
+    assert.equal(await readNextRules(), undefined);
+    await pass('upgrade', 'propose');
+    assert.equal(await readNextRules(), `${NEWEST_VERSION}`);
+
+    // The rules begin only after 1,000 blocks.
+    const named = [
+      CHOSEN,
+      /^version$|\.(currency|tariffs|creditOnly)$/,
+      ...Object.values(UNCHANGEABLE),
+    ];
+    const settings = await fetchEffectiveSettings(client);
+    assert.deepEqual(
+      listUnnamed(settings, await readSettings(await foundByHand('call')), named),
+      [],
+    );
+    const left = [
+      'The newest rules',
+      'A time zone for prices by time of day (spot)',
+      'Credit that follows deliveries (spot)',
+      'Prices with four decimals',
+      'Few empty blocks',
+    ];
+    assert.deepEqual(await listMissing(community), left);
+    assert.ok(before.includes('Anonymous bids (spot)') && before.includes('Expiry of old records'));
+    assert.deepEqual(await readBalances(client, Object.keys(balances)), balances);
   });

@@ -1,6 +1,7 @@
 // The settings that a new community has and a chain lacks. `genesis check`, `doctor` and the
 // console name them, and proposeSettings.ts proposes those that a vote can give.
 import { configOf } from '../../../client/src/marketConfig.js';
+import { MAX_ORDERS_PER_MARKET } from '../../../core/src/limits.js';
 import {
   defaultOf,
   MARKET_PARAMS,
@@ -13,6 +14,7 @@ import { findFirstVersion, NEWEST_VERSION, supports } from '../../../core/src/ru
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { RpcClient } from '../../../rpc/src/client/typedClient.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
+import { takesMostOrders } from '../../../state/src/genesis/markets.js';
 import { looksAtLines } from '../../../state/src/markets/reputation/network.js';
 import { listSetupModules, listSetupParams, SETUP_CHAIN } from '../genesis/setupMarket.js';
 import { lacksZone } from '../genesis/zone.js';
@@ -104,6 +106,7 @@ export const SETTING_WAYS = {
   creditWindows: 'vote',
   minPenalty: 'vote',
   poolCounterparty: 'vote',
+  maxOrders: 'vote',
   retention: 'retention',
   netting: 'choice',
   zone: 'choice',
@@ -165,8 +168,15 @@ function listMissingOfMarket(market: MarketConfig, hasFeeder: boolean): MissingS
     feeder: hasTrait(mechanism, 'needsFeeder') && params.security && !hasFeeder,
     graph: hasAuctions && params.edges.length === 0,
   };
+  const hasFewOrders =
+    takesMostOrders(mechanism) && params.maxOrders === defaultOf(mechanism, 'maxOrders');
+  const moreOrders: MissingSetting = {
+    ...createMissing('maxOrders', findFirstVersion('changesMaxOrders'), id),
+    params: [['maxOrders', `${MAX_ORDERS_PER_MARKET}`]],
+  };
   return [
     ...listMissingParams(market, hasModules),
+    ...(hasFewOrders ? [moreOrders] : []),
     ...Object.entries(lacks).flatMap(([name, isMissing]) =>
       isMissing ? createMissing(name as SettingName, 0, id) : [],
     ),

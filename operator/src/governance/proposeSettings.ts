@@ -64,6 +64,8 @@ export async function planSettings(client: Pick<RpcClient, 'call'>): Promise<Pla
       return { state: 'byHand', status: explainRemedy(setting, chain.version) };
     if (version > chain.version)
       return { state: 'waiting', status: explain('errors.settingSteps.upgrade', { version }) };
+    if (name === 'maxOrders' && chain.layout !== SETUP_CHAIN.layout)
+      return { state: 'waiting', status: explain('errors.settingSteps.sheets') };
     // Proposals for one subject compete: the first that is approved ends the others.
     const kind = KINDS[name] ?? 'terms';
     return open.some((change) => change.kind === kind && (change.body.market ?? '') === market)

@@ -137,9 +137,11 @@ function partOf(given: Fields, top: string, parts: Map<string, Fields>): Fields 
 }
 
 /** Sheets hold large communities, except where matching takes more than sorting the orders. */
+export const takesMostOrders = (mechanism: Mechanism): boolean =>
+  hasParam(mechanism, 'maxOrders') && !hasTrait(mechanism, 'checksBranches');
+
 function findDefault({ mechanism, rules, layout }: Source, name: ParamName): Param['default'] {
-  const isCostly = hasTrait(mechanism, 'checksBranches');
-  if (name === 'maxOrders' && layout === 'sheets' && hasParam(mechanism, name) && !isCostly)
+  if (name === 'maxOrders' && layout === 'sheets' && takesMostOrders(mechanism))
     return MAX_ORDERS_PER_MARKET;
   return defaultOf(mechanism, name, rules.version);
 }
