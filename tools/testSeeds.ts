@@ -31,7 +31,7 @@ export const SIMULATORS: ReadonlyMap<string, string> = new Map([
 const COVERED_BY_SIMULATOR = [
   'client/test/audit/audit.long.test.ts',
   'state/test/whole/whole.long.test.ts',
-  'test/e2e/books.long.test.ts',
+  'test/books/books.long.test.ts',
 ];
 
 /** Lists the test files that take their seeds from test/seed.ts. */

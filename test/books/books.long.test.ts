@@ -1,4 +1,4 @@
-// The short form of the back office's model-based test (test/books).
+// The short form of the back office's model-based test.
 // The gate runs: /^each fault/
 // The gate runs: /^three years from seed/
 // The gate runs: /^a lost order/
@@ -7,10 +7,10 @@ import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { applyFault, FAULTS } from '../books/faults.js';
+import { applyFault, FAULTS } from './faults.js';
 import { SECOND_SEED } from '../seed.js';
 
-const MAIN = fileURLToPath(new URL('../books/main.js', import.meta.url));
+const MAIN = fileURLToPath(new URL('./main.js', import.meta.url));
 
 /** A blocking call would hold back all results of this file, which the runner takes for a hang. */
 async function play(...args: string[]): Promise<void> {
