@@ -71,13 +71,19 @@ function createNodeFolder(t: TestContext, demo: boolean) {
   return { ...folder, config: folder.write('node/node.toml', options + keys) };
 }
 
-test('an erasure leaves a folder that was set aside and names no chain', async (t) => {
+test("an erasure deletes a set-aside folder only if it has the node's genesis file", async (t) => {
   const { dir, register, json } = createNodeFolder(t, true);
-  const { number } = register.transact(() => addMember(register, { name: 'Zora Quenzel' }));
   const aside = `${dir}.set-aside-1`;
+  const erase = (name: string) => {
+    const { number } = register.transact(() => addMember(register, { name }));
+    return json('members', 'erase', `${number}`, '--yes', '--delete-set-aside');
+  };
   cpSync(dir, aside, { recursive: true, filter: (path) => !path.endsWith('genesis.json') });
-  await json('members', 'erase', `${number}`, '--yes', '--delete-set-aside');
+  await erase('Zora Quenzel');
   assert.ok(existsSync(aside));
+  cpSync(join(dir, 'genesis.json'), join(aside, 'genesis.json'));
+  await erase('Yann Pirol');
+  assert.ok(!existsSync(aside));
 });
 
 test('keys.allowPlain waives the backups and their encryption only on a demo chain', async (t) => {

@@ -310,7 +310,7 @@ for (const release of releases().filter((one) => listArchives(one, 'handBuilt').
     await pass('upgrade', 'propose');
     assert.equal(await readNextRules(), `${NEWEST_VERSION}`);
 
-    // The rules begin only after 1,000 blocks.
+    // `version` still differs, because approved rules begin at least 1,000 blocks later.
     const named = [
       CHOSEN,
       /^version$|\.(currency|tariffs|creditOnly)$/,

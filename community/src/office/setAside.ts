@@ -26,7 +26,7 @@ export function listSetAside({ dir }: Register): string[] {
 
 export function deleteSetAside(register: Register): void {
   for (const folder of listSetAside(register)) {
-    // These two go last, so that an interrupted deletion is offered again.
+    // The register and the genesis file go last, so that an interrupted deletion is offered again.
     const last = [basename(locateRegister(folder).folder), GENESIS];
     for (const name of [...readdirSync(folder).filter((one) => !last.includes(one)), ...last, ''])
       rmSync(join(folder, name), { recursive: true, force: true });
