@@ -12,6 +12,7 @@ import { recordRestore } from '../src/invoices/runTable.js';
 import { eraseMember } from '../src/office/erase.js';
 import { migrate, openRegister } from '../src/office/openRegister.js';
 import { addMember, listMembers } from '../src/register/members.js';
+import { dropChecksums } from '../src/register/checksums.js';
 
 const root = createTempFolder('api');
 const TOKEN = { name: 'script', operator: 'operator 1', scopes: ['read'] } as const;
@@ -28,6 +29,7 @@ function open(name: string) {
 
 test('a register of release 0.7.0 keeps its audit log and takes tokens', () => {
   const { register } = open('migration');
+  dropChecksums(register);
   register.exec(`ALTER TABLE audit_log DROP COLUMN token; DROP TABLE api_tokens;
     DROP TABLE api_calls; ALTER TABLE operators DROP COLUMN role;
     ALTER TABLE sign_up_codes DROP COLUMN role; ALTER TABLE sign_up_codes DROP COLUMN inviter;

@@ -46,6 +46,10 @@ export class TestConsole {
     return this.#node?.pid;
   }
 
+  get isRunning(): boolean {
+    return this.#node?.exitCode === null && this.#node.signalCode === null;
+  }
+
   get signInScript(): string {
     return `localStorage.setItem('busbar.console ' + location.pathname, '${this.token}')`;
   }

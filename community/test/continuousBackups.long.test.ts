@@ -86,9 +86,9 @@ async function inspect(source: string) {
     { file: source, keys },
     dir,
     async () => undefined,
-    (folder, found) => {
+    async (folder, found) => {
       recovered = found;
-      restoreRegister(folder, { file: source });
+      await restoreRegister(folder, { file: source });
     },
   );
   const names = await useRegister(dir, (register) => listMembers(register).map(({ name }) => name));
@@ -221,7 +221,7 @@ test('a check finds damage, reports it and writes the backup again', async () =>
   const config = join(site.dir, 'node.toml');
   const now = (): number => Date.now() + 8 * DAY_MS;
   await useRegister(site.dir, (register) => backUpIfDue({ config, register }), { now });
-  assert.match(listBackupFindings(options, false)[0]?.what ?? '', /1 damaged files.*; 0 restore/);
+  assert.match(listBackupFindings(options, false)[0]?.what ?? '', /1 damaged file,.* lost: 0\./);
   assert.equal((await inspect(usb)).names.length, 4);
   assert.equal(computeBackupRatio(options), 2);
 });

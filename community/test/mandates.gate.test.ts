@@ -20,6 +20,7 @@ import type { Register } from '../src/register/database.js';
 import { editMember } from '../src/office/editMember.js';
 import { findMember, type Member } from '../src/register/members.js';
 import { createNumberSearch } from '../src/bank/quotedItems.js';
+import { dropChecksums } from '../src/register/checksums.js';
 import { addDocument, addPayer, BankAccount, createIban, listTexts } from './bankAccount.js';
 import { NO_VALIDATOR, validatePain } from './validatePain.js';
 
@@ -335,6 +336,7 @@ test('a register from before mandates had a history keeps what its returns said'
   returnDebits(bank, ['AC04', 'AC06', 'AM04']);
   resumeMandate(register, 2);
   confirmBatch(register, createDebitFile(register, { item: '1-0002' }).id, true);
+  dropChecksums(register);
   register.exec(`DROP TRIGGER mandate_added; DROP TRIGGER mandate_changed;
     DROP TABLE mandate_events; DROP TABLE mandate_holders; DROP INDEX bank_orders_by_member;
     ALTER TABLE bank_orders DROP returnCode; ALTER TABLE bank_orders DROP details;

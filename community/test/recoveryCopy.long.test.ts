@@ -34,6 +34,7 @@ import { updateCopy } from '../src/recovery/update.js';
 import { locateRegister, type Register } from '../src/register/database.js';
 import { addMember, listMembers } from '../src/register/members.js';
 import { locateSource, storeSourceFile } from '../src/register/sources.js';
+import { dropChecksums } from '../src/register/checksums.js';
 
 const [CENTRE, NEIGHBOUR] = ['c'.repeat(64), 'd'.repeat(64)];
 const MAIL = { host: 'mail.example', port: 587, user: 'office', from: 'office@example.org' };
@@ -225,6 +226,7 @@ test('a copy of an older schema is migrated, and operators keep their roles', as
   centre.add('Ann');
   register.run("INSERT INTO operators VALUES ('operator 7', x'01', x'02', 'auditor')");
   const backup = centre.backUp();
+  dropChecksums(register);
   register.exec(`ALTER TABLE operators DROP COLUMN role; ALTER TABLE sign_up_codes DROP COLUMN role;
     ALTER TABLE sign_up_codes DROP COLUMN inviter; ALTER TABLE audit_log DROP COLUMN token;
     DROP TABLE api_tokens; DROP TABLE api_calls;

@@ -13,6 +13,7 @@ import { backUpCommunity, listBackups } from '../src/backups/backUp.js';
 import { updateClaim } from '../src/backups/claim.js';
 import { storeDatabase } from '../src/backups/database.js';
 import { useRegister } from '../src/office/openRegister.js';
+import { checkRegister } from '../src/register/checksums.js';
 import { locateRegister, Register } from '../src/register/database.js';
 import { createCommunity } from '../../launcher/src/setup/create.js';
 import { ANY_PORTS } from '../../launcher/src/setup/ports.js';
@@ -63,7 +64,7 @@ test('each save restores to a state of its own time, whatever happens meanwhile'
       writeWhole(join(to, name), content),
     );
     const restored = open(to);
-    restored.checkIntegrity();
+    checkRegister(restored.dir);
     const { sum = 0 } = restored.get<{ sum: number }>('SELECT sum(writes) AS sum FROM slots') ?? {};
     assert.ok(least <= sum && sum <= writes, `round ${round}: ${sum} of ${least} to ${writes}`);
     restored.close();

@@ -34,6 +34,7 @@ import { writeRetention } from '../src/register/settings.js';
 import { listMonths } from '../src/reports/energy.js';
 import { createReport, type Report } from '../src/reports/report.js';
 import { findSupplier, saveSupplier } from '../src/sharing/invoices.js';
+import { dropChecksums } from '../src/register/checksums.js';
 import { createDay, MARKUP, startCommunity } from './billedCommunity.js';
 import { MockBank } from './mockBank.js';
 import { COMMUNITY } from './printables.js';
@@ -219,6 +220,7 @@ test('a register without sums gets them from its runs, with those of erased memb
   ];
   assert.deepEqual(listErasedDays(register), even);
   const before = report(register);
+  dropChecksums(register);
   register.exec(`DROP TRIGGER document_has_amounts; DROP TABLE document_amounts;
     DROP TABLE energy_days; DROP TABLE energy_months; DROP TABLE energy_hours;
     DELETE FROM migrations WHERE name IN ('energy', 'earlierEnergy')`);

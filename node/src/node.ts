@@ -58,13 +58,13 @@ import { openSigner } from './signer/signer.js';
 import { Standing } from './health/standing.js';
 import { findHold } from './health/hold.js';
 import { Voters } from './health/voters.js';
-import { linksOf, openStoredState } from './start.js';
-import { openStore } from './store/open.js';
+import { linksOf } from './start.js';
+import { openRepairedStore } from './repair/damagedStore.js';
 import { Ageing } from './store/ageing.js';
 import { startPageWatch } from './store/pageWatch.js';
+import { StateWatch } from './store/stateWatch.js';
 import { StoreWatch } from './store/watch.js';
 import { Sync } from './sync/sync.js';
-import { withWayOut } from '../../platform/src/trouble.js';
 import { Upgrades } from './upgrades/upgrades.js';
 import { FRAMES, readGossip } from './net/wire.js';
 import { createSnapshotParts, type SnapshotParts } from './snapshot/snapshotParts.js';
@@ -82,11 +82,7 @@ import { keepBeforeJump } from './repair/jumpCopies.js';
 /** What a start does before it talks to anybody. */
 export async function layFoundation(options: FoundationOptions): Promise<Foundation> {
   const { genesis, dataDir, clock, counters, backend } = options;
-  const store = await openStore(dataDir, options.stop);
-  const stored = await openStoredState(genesis, store, options).catch(async (error) => {
-    await store.close();
-    throw withWayOut(error, dataDir);
-  });
+  const { store, stored } = await openRepairedStore(options);
   const mempool = new Mempool(genesis.consensus.senderQuota, genesis.chainId);
   // Once per transaction, whether it comes first by itself or in a block.
   const verifyTx = (key: PublicKey, tx: Tx): boolean => {
@@ -310,7 +306,8 @@ export async function startNode(options: StartOptions): Promise<NodeParts> {
   peerParts = makePeerParts(linked);
   const { intake, loop, sync, outbound } = peerParts;
   const findRole = () => findStoreRole(networkOf(base.executor.world()), base.signer.publicKey);
-  const storeWatch = new StoreWatch({ ...base, ...options, linksOf, findRole });
+  const hasBackup = base.blockLog !== undefined;
+  const storeWatch = new StoreWatch({ ...base, ...options, linksOf, findRole, hasBackup });
   const findOwnHold = () => findHold(parts, (height) => outbound.maySign(height));
   voters = new Voters({ ...base, ...options, links, findOwnHold });
   const standing = new Standing({ ...base, ...options, ...linked, peerClocks, sync, voters });
@@ -368,6 +365,25 @@ function conductOf(parts: RunningParts, { outbound }: PeerParts): () => void {
   };
 }
 
+/** Returns the function that stops them. */
+function startStateWatches(parts: RunningParts): () => Promise<void> {
+  const { store, executor, storeWatch, blockLog } = parts;
+  const onDamage = (error: Error): void => storeWatch.found(error, 'the stored state is damaged');
+  const { timers, dataDir } = parts.options;
+  const needs = { store, executor, timers, dataDir, onDamage };
+  const leaves = new StateWatch({ ...needs, onRepaired: (n) => storeWatch.noteRepaired(n) });
+  // Changes are counted only where the start has used a state checkpoint.
+  leaves.start({ hasReadLeaves: store.changes.count === undefined });
+  blockLog?.start(() => {
+    if (storeWatch.follow()) void leaves.check({ replacesLog: true });
+  });
+  const stopPageWatch = startPageWatch(needs);
+  return () => {
+    stopPageWatch();
+    return leaves.stop();
+  };
+}
+
 /** What listens to final blocks, and what has to end, in which order. */
 function endingOf(
   parts: RunningParts,
@@ -385,11 +401,9 @@ function endingOf(
     ...options,
   });
   indexer.start();
-  base.blockLog?.start(() => storeWatch.damage !== undefined);
-  const onDamage = (error: Error): void => storeWatch.found(error, 'the stored state is damaged');
-  const images = new ImageKeeper({ ...base, ...options, onDamage });
-  images.start();
-  const stopPageWatch = startPageWatch({ ...base, ...options, onDamage });
+  const stopWatches = startStateWatches(parts);
+  const images = new ImageKeeper({ ...base, ...options });
+  images.final();
   const { loop, reasons, votingStart, review, sync, outbound } = peerParts;
   const listeners = [base.committer.onFinal((final) => keyUse.final(final))];
   listeners.push(base.committer.onFinal((final) => base.upgrades.final(final)));
@@ -412,7 +426,6 @@ function endingOf(
     ...options,
     hangUp: async () => {
       storeWatch.stop();
-      stopPageWatch();
       firstBlocks.stop();
       standing.stop();
       parts.voters.stop();
@@ -430,6 +443,7 @@ function endingOf(
     release: async () => {
       await Promise.all([parts.snapshotStart?.stop(), parts.historyCheck?.stop()]);
       await Promise.all([ageing.stop(), indexer.stop(), images.stop(), base.blockLog?.stop()]);
+      await stopWatches();
       await options.verifier.close();
       base.signer.close();
       await base.store.close();

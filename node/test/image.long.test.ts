@@ -7,17 +7,21 @@ import { dirname, join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { concatBytes, toHex } from '../../core/src/bytes.js';
 import { encode } from '../../core/src/codec/codec.js';
+import { treePath } from '../../core/src/treeProof.js';
 import { TABLE_BY_KIND } from '../../state/src/restore.js';
 import { BALANCES, KEYS } from '../../state/src/schema.js';
 import type { StateAt } from '../../state/src/transition.js';
+import { findLeaf } from '../../state/src/tree/tree.js';
 import { World } from '../../state/src/world.js';
 import { person } from '../../state/test/harness.js';
+import { createTempFolder } from '../../test/support/tempFolder.js';
 import { imageIn } from '../src/image/file.js';
 import { saveImage } from '../src/image/image.js';
 import { ImageKeeper, writesFor } from '../src/image/keeper.js';
 import { openStoredState } from '../src/start.js';
 import { seal } from '../src/store/envelope.js';
 import { heightKey, keyIn, SPACE } from '../src/store/keys.js';
+import { StateWatch, type StateWatchNeeds } from '../src/store/stateWatch.js';
 import { BlockStore } from '../src/store/store.js';
 import { Cluster } from './cluster.js';
 import { Both, GENESIS } from './kept.js';
@@ -32,6 +36,15 @@ const leavesOf = ({ base }: StateAt) =>
       .entries(table)
       .map(({ keyBytes, value }) => `${toHex(keyBytes)} ${toHex(encode(table.value, value))}`),
   );
+
+const compareLeaves = (needs: Pick<StateWatchNeeds, 'store' | 'executor'>, told: string[]) =>
+  new StateWatch({
+    ...needs,
+    dataDir: createTempFolder('leaves'),
+    timers: { after: () => assert.fail() },
+    onRepaired: (leaves) => told.push(`${leaves} repaired`),
+    onDamage: () => told.push('damage'),
+  }).check();
 
 /** A chain with an image after some periods, and so many more while it is written and after. */
 async function imaged(t: TestContext, before = 2n, after = 2n) {
@@ -52,10 +65,10 @@ async function imaged(t: TestContext, before = 2n, after = 2n) {
     const { at } = await openStoredState(GENESIS, again, { log, dataDir });
     assert.deepEqual(leavesOf(at), leavesOf(both.chain.at));
     const clock = { ms: 0, monotonicMs: () => clock.ms };
-    const onDamage = () => told.push('damage');
-    const needs = { store: again, dataDir, executor: { at }, clock, log, onDamage };
+    const needs = { store: again, dataDir, executor: { at }, clock, log };
+    if (again.changes.count !== undefined) await compareLeaves(needs, told);
     const keeper = new ImageKeeper(needs, leastBytes);
-    keeper.start();
+    keeper.final();
     await keeper.work;
     return { at, told, keeper, clock, changes: again.changes };
   }
@@ -99,21 +112,40 @@ test('reliability D17: a leaf written since the image is missed at the start', a
 });
 
 for (const fault of ['rotten', 'missing', 'another'])
-  test(`reliability D17: an older leaf that is ${fault} is found after it`, async (t) => {
+  test(`reliability D17: an older leaf that is ${fault} is repaired after it`, async (t) => {
     const { kv, start } = await imaged(t);
     const key = leafKey(KEYS.kind, person('ann').key);
     if (fault === 'rotten') kv.rot(key, 12);
     else await kv.write([fault === 'missing' ? { key } : seal(key, 1n, Uint8Array.of(1))]);
-    const { told, keeper } = await start();
-    assert.deepEqual(told, ['damage']);
-    keeper.final();
-    await keeper.work;
-    await assert.rejects(start(), DAMAGED);
+    assert.deepEqual((await start()).told, ['1 repaired']);
+    await openStoredState(GENESIS, new BlockStore(kv, assert.fail), { log: console });
   });
+
+test('reliability D31: a stray leaf is deleted, and a failing repair is reported', async (t) => {
+  const { kv, start } = await imaged(t);
+  const key = leafKey(KEYS.kind, person('nobody').key);
+  await kv.write([seal(key, 1n, Uint8Array.of(1))]);
+  const write = kv.write;
+  kv.write = async () => undefined;
+  assert.deepEqual((await start()).told, ['damage']);
+  kv.write = write;
+  assert.deepEqual([(await start()).told, kv.get(key)], [['1 repaired'], undefined]);
+});
+
+test('reliability D31: a leaf that is damaged in memory is not written to the store', async (t) => {
+  const { both, kv } = await imaged(t);
+  const { key } = person('ann');
+  const stored = kv.get(leafKey(KEYS.kind, key));
+  const value = findLeaf(both.chain.at.tree, treePath(KEYS.kind, key))?.value ?? assert.fail();
+  value.set([(value.at(-1) ?? 0) ^ 1], value.length - 1);
+  const told: string[] = [];
+  await compareLeaves({ store: both.whole.store, executor: both.chain }, told);
+  assert.deepEqual([told, kv.get(leafKey(KEYS.kind, key))], [['damage'], stored]);
+});
 
 for (const isWhole of [true, false])
   test(`leaves are compared in short reads between blocks, whole: ${isWhole}`, async (t) => {
-    const { both, kv, path } = await imaged(t, 100n, 1n);
+    const { both, kv } = await imaged(t, 100n, 1n);
     if (!isWhole) await kv.write([{ key: leafKey(KEYS.kind, person('ann').key) }]);
     const pages = kv.pages.bind(kv);
     let [period, reads] = [102n, 0];
@@ -124,14 +156,8 @@ for (const isWhole of [true, false])
       for (let i = 0; i < 5; i++) await both.period(period++);
     };
     const told: string[] = [];
-    const keeper = new ImageKeeper({
-      ...{ store: both.whole.store, dataDir: dirname(dirname(path)), executor: both.chain },
-      ...{ clock: { monotonicMs: () => 0 }, log: { warn: () => told.push('no image') } },
-      onDamage: () => told.push('damage'),
-    });
-    keeper.start();
-    await keeper.work;
-    assert.deepEqual(told, isWhole ? [] : ['damage']);
+    await compareLeaves({ store: both.whole.store, executor: both.chain }, told);
+    assert.deepEqual(told, isWhole ? [] : ['1 repaired']);
     assert.ok(reads > 2, `${reads} reads`);
   });
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { present } from '../../core/src/assert.js';
 import { linksOf, refusedAs, toyBatch } from '../../test/compliance/store.js';
+import { createTempFolder } from '../../test/support/tempFolder.js';
 import { viewOf } from '../src/query/nodeView.js';
 import type { Timers } from '../src/ports.js';
 import { checkStore } from '../src/store/check.js';
@@ -36,8 +37,8 @@ async function watched(blocks: bigint) {
   const told: object[] = [];
   const timers = new Hand();
   const store = new BlockStore(kv, fatal);
-  const log = { error: (data: object) => void told.push(data) };
-  const watch = new StoreWatch({ store, linksOf, timers, log, dataDir: '/data' });
+  const log = { error: (data: object) => void told.push(data), warn: () => assert.fail() };
+  const watch = new StoreWatch({ store, linksOf, timers, log, dataDir: createTempFolder('watch') });
   watch.start();
   return { kv, store, watch, timers, told };
 }
@@ -49,8 +50,8 @@ test('a whole store is looked through again and again, also what is new', async 
   kv.rot(heightKey(SPACE.receipts, 20n), 12);
   timers.fire();
   assert.equal(watch.damage?.code, 'STORE_DAMAGED');
+  for (let i = 0; i < 50; i++) timers.fire();
   assert.equal(told.length, 1);
-  assert.equal(timers.waits.length, 0);
 });
 
 for (const part of ['block', 'certificate', 'receipts'] as const)
@@ -70,7 +71,7 @@ test('a long chain is looked through in a day, a very long one without haste', (
   const pauseOf = (height: bigint): number => {
     const timers = new Hand();
     const store = { tip: () => ({ base: 1n, height }) } as BlockStore;
-    const log = { error: () => undefined };
+    const log = { error: () => undefined, warn: () => undefined };
     new StoreWatch({ store, linksOf, timers, log, dataDir: '' }).start();
     return present(timers.waits[0], 'a timer').ms;
   };

@@ -33,11 +33,26 @@ export function inspectGroup(folder: string, wanted: readonly string[]): FileGro
   return { folder, hashes, stamp: stamp.digest('hex') };
 }
 
-/** Yields the group's content in blocks of a few megabytes. */
+export const nameFile = (bytes: Uint8Array): string =>
+  createHash('sha256').update(bytes).digest('hex');
+
+/** Undefined if the file is missing or unreadable, or no longer has its hash. */
+export function findSoundFile(folder: string, hash: string): Buffer | undefined {
+  try {
+    const bytes = readBoundedFile(join(folder, hash));
+    return nameFile(bytes) === hash ? bytes : undefined;
+  } catch (error) {
+    if (['ENOENT', 'EIO'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
+    throw error;
+  }
+}
+
+/** Yields the content of the group's sound files in blocks of a few megabytes. */
 export function* joinGroup({ folder, hashes }: FileGroup): Generator<Uint8Array> {
   let [parts, size]: [Buffer[], number] = [[], 0];
   for (const hash of hashes) {
-    const [header, bytes] = [Buffer.alloc(HEADER_BYTES), readBoundedFile(join(folder, hash))];
+    const [header, bytes] = [Buffer.alloc(HEADER_BYTES), findSoundFile(folder, hash)];
+    if (bytes === undefined) continue;
     header.write(hash, 'hex');
     header.writeUInt32BE(bytes.length, HASH_BYTES);
     parts.push(header, bytes);

@@ -38,6 +38,10 @@ export type StoreRole = 'sole' | 'centre' | 'other';
 export const adviseSettingAside = (dataDir: string): string =>
   `rename the folder ${join(dataDir, 'store')} to store.set-aside, change nothing else`;
 
+const RESTART =
+  'Check the disk, and restart the node: it then rebuilds its store from the backup ' +
+  '(docs/operators/backup.md#a-damaged-store)';
+
 function adviseOnDamage(dataDir: string, role: StoreRole | undefined): string {
   const restore = 'restore its backup (docs/operators/backup.md#a-damaged-store)';
   const resync =
@@ -56,8 +60,15 @@ function adviseOnDamage(dataDir: string, role: StoreRole | undefined): string {
  * Adds what to do to STORE_DAMAGED; other errors stay as they are. Only the state knows the present
  * `role`, so a node that cannot read it gets the advice for all roles.
  */
-export function withWayOut(error: unknown, dataDir: string, role?: StoreRole): unknown {
+export function withWayOut(
+  error: unknown,
+  dataDir: string,
+  { role, hasBackup }: { role?: StoreRole | undefined; hasBackup?: boolean | undefined } = {},
+): unknown {
   if (!(error instanceof ProtocolError) || error.code !== 'STORE_DAMAGED') return error;
-  const message = `${error.message}. Delete nothing. ${adviseOnDamage(dataDir, role)}`;
-  return new ProtocolError(error.code, message, error.data);
+  // A start that cannot rebuild the store gives the other advice.
+  const advice = hasBackup ? RESTART : adviseOnDamage(dataDir, role);
+  const cause = error.cause instanceof ProtocolError ? error.cause : error;
+  const message = `${cause.message}. Delete nothing. ${advice}`;
+  return Object.assign(new ProtocolError(error.code, message, error.data), { cause });
 }

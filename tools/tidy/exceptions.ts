@@ -47,6 +47,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   exception('unbounded read', 'node/src/backup/store.ts', 'a file that Busbar wrote'),
   exception('unbounded read', 'node/src/process/checkedGenesis.ts', 'a file that Busbar wrote'),
   exception('unbounded read', 'node/src/store/level.ts', 'a file that Busbar wrote'),
+  exception('unbounded read', 'node/src/store/tables.ts', 'a file that Busbar wrote'),
   exception(
     'unbounded read',
     'community/src/console/routes/settings.ts',

@@ -99,7 +99,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     { to: 'platform' },
     { to: 'market', types: true },
     { to: 'state' },
-    { to: 'light', from: /^node\/src\/(snapshot|history)\// },
+    { to: 'light', from: /^node\/src\/(snapshot\/|history\/|store\/stateWatch\.ts$)/ },
     { to: 'consensus' },
     { to: 'rpc' },
   ],
@@ -152,7 +152,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^operator\/src\/doctor\//,
-      only: /^node\/src\/(roles|backup\/state|clockGuard\/(problem|systemTime|trustedTime))\.ts$/,
+      only: /^node\/src\/(roles|backup\/(damage|state)|clockGuard\/(problem|\w+Time))\.ts$/,
     },
   ],
   community: [
@@ -178,7 +178,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^community\/src\/register\//,
-      only: /^node\/src\/(process\/owner|clockGuard\/trustedTime)\.ts$/,
+      only: /^node\/src\/(backup\/damage|process\/owner|clockGuard\/trustedTime)\.ts$/,
     },
   ],
   launcher: [

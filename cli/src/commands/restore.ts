@@ -7,7 +7,7 @@ import { loadOptions } from '../../../node/src/config.js';
 import { restoreBackup } from '../../../node/src/backup/restore.js';
 import { hasStore } from '../../../node/src/store/stopped.js';
 import { printDiagnostic, printJson, printLine } from '../../../platform/src/print.js';
-import { restoreRegister } from '../../../community/src/backups/register.js';
+import { isRegisterSound, restoreRegister } from '../../../community/src/backups/register.js';
 import { type Imported, importSnapshot } from '../snapshot/snapshotFile.js';
 import { printRestoreEvent } from '../setup/restoreMessages.js';
 
@@ -63,9 +63,9 @@ const beginWith =
 
 async function restore(file: string, options: RestoreOptions): Promise<void> {
   const { dir, trust, erasures, json } = options;
-  const backup = { file, keys: readOptionalCode(options.recoveryCode) };
-  const { password, state } = await restoreBackup(backup, dir, beginWith(trust), (folder) => {
-    const erasureLists = restoreRegister(folder, { file, erasures });
+  const backup = { file, keys: readOptionalCode(options.recoveryCode), isRegisterSound };
+  const { password, state } = await restoreBackup(backup, dir, beginWith(trust), async (folder) => {
+    const erasureLists = await restoreRegister(folder, { file, erasures });
     if (erasureLists !== undefined) printRestoreEvent({ kind: 'register', file, erasureLists });
   });
   const config = join(dir, 'node.toml');

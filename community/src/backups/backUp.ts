@@ -4,6 +4,7 @@ import { present } from '../../../core/src/assert.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain, type Explanation } from '../../../messages/src/explanation.js';
+import { type Damage, listDamage } from '../../../node/src/backup/damage.js';
 import { findClosedLock } from '../../../node/src/backup/lock.js';
 import { measureSpace } from '../../../node/src/backup/repository.js';
 import { saveBackup } from '../../../node/src/backup/save.js';
@@ -16,17 +17,21 @@ import {
 } from '../../../node/src/backup/state.js';
 import { keyFileOf, loadOptions } from '../../../node/src/config.js';
 import { STORE_DIR } from '../../../node/src/store/storeDir.js';
+import { explainDamage } from '../../../operator/src/doctor/damage.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import { listHeld } from '../invoices/held.js';
 import { findInvitationMs } from '../neighbours/invitations.js';
-import { locateRegister } from '../register/database.js';
+import { locateRegister, type Register } from '../register/database.js';
+import { listSourcesOfHash } from '../register/sources.js';
 import { createPrefix, locateFolder } from './claim.js';
 import { type BackupOffice, explainProblem, saveContinuous } from './continuous.js';
 import { beginDownload } from './offsite.js';
 import { backUpRegister } from './register.js';
 import { type Backup, formatStamp, sortBackups } from './rotation.js';
 
-export interface ContinuousBackups extends Pick<SavedState, 'bytes' | 'checkedMs' | 'damage'> {
+export interface ContinuousBackups extends Pick<SavedState, 'bytes' | 'checkedMs'> {
+  /** What the checks of the last 30 days have found in the backup itself. */
+  readonly damage?: { readonly files: number; readonly lostPoints: number } | undefined;
   /** Why the backup is not up to date. */
   readonly problem?:
     | { readonly kind: BackupProblem['kind']; readonly why: Explanation }
@@ -40,6 +45,22 @@ export interface BackupList {
   /** Restore points, newest first. Those dated in the future come last. */
   readonly backups: readonly Backup[];
   readonly continuous: ContinuousBackups;
+  /** What the checks have found on this machine's disk and on that of the backup. */
+  readonly findings: readonly DamageFinding[];
+}
+
+export interface DamageFinding extends Pick<Damage, 'subject' | 'foundMs'> {
+  readonly isRepaired: boolean;
+  readonly why: readonly Explanation[];
+}
+
+function describeDamage(register: Register, damage: Damage): DamageFinding | undefined {
+  const { subject, foundMs, remaining } = damage;
+  const nameImport = (hash: string): string =>
+    listSourcesOfHash(register, Buffer.from(hash, 'hex'))[0]?.name || hash;
+  const why = explainDamage(damage, subject === 'imports' ? remaining.map(nameImport) : remaining);
+  const isRepaired = subject === 'backup' || remaining.length === 0;
+  return why.length === 0 ? undefined : { subject, foundMs, isRepaired, why };
 }
 
 /** It answers from the node's own disk, because the backup disk may hang. */
@@ -48,11 +69,16 @@ export function listBackups({ config, register }: BackupOffice): BackupList {
   const folder = locateFolder(config, options);
   const found = findState(options.dataDir, 'saved');
   const saved = found !== undefined && dirname(found.repository) === folder ? found : undefined;
-  const { points = [], bytes = 0, checkedMs = 0, isOnSameDisk = false, damage } = saved ?? {};
+  const { points = [], bytes = 0, checkedMs = 0, isOnSameDisk = false } = saved ?? {};
+  const notes = listDamage(options.dataDir);
+  const own = notes.find(({ subject }) => subject === 'backup');
+  const damage = own && { files: own.repaired, lostPoints: own.remaining.length };
   const trouble = findBackupProblem(options.dataDir);
   const problem = trouble && { kind: trouble.kind, why: explainProblem(folder, trouble) };
   const continuous = { bytes, checkedMs, damage, problem };
-  return { folder, isOnSameDisk, backups: sortBackups(points, register.now()), continuous };
+  const backups = sortBackups(points, register.now());
+  const findings = notes.flatMap((note) => describeDamage(register, note) ?? []);
+  return { folder, isOnSameDisk, backups, continuous, findings };
 }
 
 /**

@@ -3,9 +3,11 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { hasRegister, useRegister } from '../office/openRegister.js';
+import { isRegisterDamage } from '../register/checksums.js';
 import type { Register } from '../register/database.js';
 import { type SaveWish, saveContinuous } from './continuous.js';
-import { CHECKING_REGISTER, type FollowerSetup, type WorkerReport } from './workerMessages.js';
+import { mendNodeFiles } from './nodeFiles.js';
+import { CHECKING, type FollowerSetup, type WorkerReport } from './workerMessages.js';
 
 const PROGRESS_EVERY_MS = 1000;
 /** A longer wait for a command's backup would look like a disk that hangs. */
@@ -20,7 +22,7 @@ let reportedStep = '';
 function onProgress(step: string): void {
   if (step === reportedStep && performance.now() - reportedMs < PROGRESS_EVERY_MS) return;
   [reportedStep, reportedMs] = [step, performance.now()];
-  send({ kind: step === CHECKING_REGISTER ? 'checking' : 'progress' });
+  send({ kind: step === CHECKING ? 'checking' : 'progress' });
 }
 
 port.on('message', async (what: SaveWish['what'] | null) => {
@@ -33,6 +35,9 @@ port.on('message', async (what: SaveWish['what'] | null) => {
     send({ kind: 'saved' });
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    send({ kind: 'failed', code: error.code, message: error.message });
+    // Opening the register reads the list of erasures, before the save could repair it.
+    if (error.code === 'FILE_FORMAT') mendNodeFiles(dir);
+    const isRegister = isRegisterDamage(error);
+    send({ kind: 'failed', code: error.code, message: error.message, isRegister });
   }
 });

@@ -9,6 +9,7 @@ import {
   createGeneration,
   findBackupProblem,
   findState,
+  formatState,
   locateState,
   writeState,
 } from '../../../node/src/backup/state.js';
@@ -55,7 +56,7 @@ export function updateClaim(config: string, options = loadOptions(config)): Clai
   const claim = { repository, generation, isTaken: false, isInside };
   makeDirectory(dataDir);
   // Of two processes that begin at once, the first one chooses the generation.
-  replaceShared(locateState(dataDir, 'claim'), JSON.stringify(claim), { keepsExisting: !before });
+  replaceShared(locateState(dataDir, 'claim'), formatState(claim), { keepsExisting: !before });
   if (findState(dataDir, 'claim') === undefined) writeState(dataDir, 'claim', claim);
   return present(findState(dataDir, 'claim'), 'the claim was just written');
 }

@@ -1,15 +1,15 @@
 // Saves a community into its repository of continuous backups (docs/operators/backup.md). The node
 // logs its blocks there itself; this adds the register, the node's files and copies of the store.
 import { existsSync, rmSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
-import { ProtocolError } from '../../../core/src/errors.js';
+import { basename, join } from 'node:path';
 import { DAY_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { isInContainer } from '../../../platform/src/container.js';
-import { GROUP } from '../../../platform/src/fileGroup.js';
+import { recordDamage } from '../../../node/src/backup/damage.js';
 import { listPointPaths } from '../../../node/src/backup/findSource.js';
 import { findManifest, type Manifest, type StoredFile } from '../../../node/src/backup/manifest.js';
+import { stampFiles } from '../../../node/src/backup/mend.js';
 import { LATEST, POINT } from '../../../node/src/backup/repository.js';
 import { gatherNodeFiles } from '../../../node/src/backup/save.js';
 import { measureFolder, Saving } from '../../../node/src/backup/saving.js';
@@ -20,22 +20,26 @@ import {
   classifyFailure,
   findBackupProblem,
   findState,
+  isStateDamaged,
   needsRetry,
   noteProblem,
   type SavedState,
   writeState,
 } from '../../../node/src/backup/state.js';
 import { keyFileOf, loadOptions, type NodeOptions } from '../../../node/src/config.js';
+import { readOwnGenesis } from '../../../node/src/process/genesisFile.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import { listHeld, releaseHeld } from '../invoices/held.js';
 import { findInvitationMs } from '../neighbours/invitations.js';
+import { checkRegister, isRegisterDamage, repairIndexes } from '../register/checksums.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { locateBackupErasures } from '../register/erasureList.js';
 import type { Office } from '../register/office.js';
-import { listKeptGroups } from '../register/sources.js';
 import { isDateTrusted } from '../register/trustedDate.js';
 import { isRestoreUnfinished, locateRepository, updateClaim } from './claim.js';
 import { shortenLog, storeDatabase } from './database.js';
+import { checkImported, storeImported } from './importedFiles.js';
+import { mendNodeFiles } from './nodeFiles.js';
 import { holdLock, listFilesBeside, recordBackup } from './register.js';
 import {
   type Backup,
@@ -48,7 +52,7 @@ import {
   sortBackups,
 } from './rotation.js';
 import { computeStamp } from './stamp.js';
-import { CHECKING_REGISTER } from './workerMessages.js';
+import { CHECKING } from './workerMessages.js';
 
 export type BackupOffice = Pick<Office, 'config' | 'register' | 'onProgress'>;
 
@@ -58,13 +62,12 @@ export interface SaveWish {
    * one of a register that may have the tables of an earlier release.
    */
   readonly what: 'changes' | 'due' | 'point' | 'unmigrated';
-  /** Reads everything back first. Otherwise that happens once a week, when it is `due`. */
+  /** Checks all data and the whole backup. Otherwise that happens daily, when it is `due`. */
   readonly isChecked?: boolean;
   /** How long to wait for another backup. */
   readonly maxWaitMs?: number;
 }
 
-const CHECK_EVERY_MS = 7 * DAY_MS;
 /** The last point from before a restore stays so long, in case the wrong backup was restored. */
 export const KEEP_REPLACED_MS = 90 * DAY_MS;
 
@@ -80,48 +83,40 @@ interface Session {
   readonly saving: Saving;
 }
 
-/** A damaged register must not replace a sound backup. */
-function checkRegister({ office: { register, onProgress }, claim }: Session): void {
-  onProgress?.(CHECKING_REGISTER, 0, 1);
-  try {
-    register.checkIntegrity();
-  } catch (error) {
-    if (!(error instanceof ProtocolError) || error.code !== 'FILE_FORMAT') throw error;
-    throw new BackupError(claim.repository, { kind: 'registerDamaged' });
-  }
-  onProgress?.('backup', 0, 1);
-}
-
-/** Stores the full groups of imported files, and returns the hashes of the other files too. */
-function storeGroups({ office: { register }, saving }: Session) {
-  const earlier = new Map(saving.latest?.files.map((file) => [file.name, file]));
-  const [groups, singles]: [StoredFile[], string[]] = [[], []];
-  for (const group of listKeptGroups(register)) {
-    const name = `${relative(register.dir, group.folder)}/${group.index}${GROUP}`;
-    if (group.isFull) groups.push(saving.chunks.storeGroup(name, group, earlier.get(name)));
-    else singles.push(...group.hashes);
-  }
-  return { groups, singles };
-}
+const describeImports = ({ office, options, saving }: Session) => ({
+  dataDir: options.dataDir,
+  backups: [saving.from],
+  onFile: () => office.onProgress?.('backup', 0, 1),
+});
 
 /** With `earlier`, it may store only the register's log. */
-function storeFiles(session: Session, earlier: readonly StoredFile[] = []) {
+async function storeFiles(session: Session, earlier: readonly StoredFile[] = []) {
   const { office, options, saving } = session;
-  const { config, register } = office;
-  const own = gatherNodeFiles(config, findKeptPassword(keyFileOf(options)));
-  const check = (): void => checkRegister(session);
-  const { files, isLogOnly } = storeDatabase(register, { chunks: saving.chunks, earlier, check });
+  const { config, register, onProgress } = office;
+  const { chunks, latest } = saving;
+  const own = stampFiles(
+    register.dir,
+    gatherNodeFiles(config, findKeptPassword(keyFileOf(options))),
+  );
+  // A damaged register must not replace a sound backup.
+  const check = (): void => {
+    onProgress?.(CHECKING, 0, 1);
+    checkRegister(register.dir);
+    onProgress?.('backup', 0, 1);
+  };
+  const { files, isLogOnly } = storeDatabase(register, { chunks, earlier, check });
   // The imported files come second, so that none is missing which the database names.
-  const { groups, singles } = storeGroups(session);
-  const others = saving.storeFiles([...own, ...listFilesBeside(register, options, singles)]);
-  return { manifest: { ...others, files: [...others.files, ...groups, ...files] }, isLogOnly };
+  const storing = { ...describeImports(session), chunks, earlier: latest?.files ?? [] };
+  const imported = await storeImported(register, storing);
+  const others = saving.storeFiles([...own, ...listFilesBeside(register, options)]);
+  return { manifest: { ...others, files: [...others.files, ...imported, ...files] }, isLogOnly };
 }
 
 /** Returns whether it stored only the register's log, which leaves little to sweep. */
 async function saveChanges(session: Session, needsCopy: boolean): Promise<boolean> {
   const { claim, saving } = session;
   const own = saving.latest?.generation === claim.generation ? saving.latest : undefined;
-  const { manifest, isLogOnly } = storeFiles(session, own?.files);
+  const { manifest, isLogOnly } = await storeFiles(session, own?.files);
   const copies = needsCopy || !(await saving.hasStore());
   if (copies) await saving.copyStore();
   await saving.commit(join(claim.repository, LATEST), manifest);
@@ -189,8 +184,12 @@ async function keepForeignLatest({ office, claim, saving }: Session): Promise<vo
     recordBackup(office.register, point, 'IGNORE');
 }
 
-async function savePoint(session: Session, madeMs: number, { what }: SaveWish): Promise<void> {
-  const { office, claim, saving } = session;
+async function savePoint(
+  session: Session,
+  madeMs: number,
+  { what, isChecked }: SaveWish,
+): Promise<void> {
+  const { office, options, claim, saving } = session;
   const path = locatePoint(claim, madeMs);
   // The point stays small, and its record begins the log that the next saves add to.
   shortenLog(office.register, 0);
@@ -199,8 +198,9 @@ async function savePoint(session: Session, madeMs: number, { what }: SaveWish): 
   // The register is read first, so the blocks hold every run that it knows as closed.
   let manifest: Manifest;
   try {
-    manifest = storeFiles(session).manifest;
-    await saving.copyStore();
+    if (isChecked) await checkImported(office.register, describeImports(session));
+    ({ manifest } = await storeFiles(session));
+    await saving.copyStore(isChecked ? readOwnGenesis(options) : undefined);
     await saving.commit(path, manifest);
   } catch (error) {
     // Each attempt has another name, so a full disk would otherwise flood the register.
@@ -211,11 +211,13 @@ async function savePoint(session: Session, madeMs: number, { what }: SaveWish): 
   if (held !== undefined) releaseHeld(office.register, held);
 }
 
-/** After a new point has written again what it could. Returns how many points are lost. */
-async function removeBroken({ office, saving }: Session): Promise<number> {
+/** After a new point has written again what it could of the `damaged` files. */
+async function removeBroken({ office, options, saving }: Session, damaged: number): Promise<void> {
   const broken = await saving.listBroken();
   for (const path of broken) removeBackup(office.register, path);
-  return broken.filter((path) => path.endsWith(POINT)).length;
+  if (damaged === 0) return;
+  const lost = broken.filter((path) => path.endsWith(POINT)).map((path) => basename(path));
+  recordDamage(options.dataDir, 'backup', { repaired: damaged, remaining: lost });
 }
 
 const createState = (repository: string, sequence: number): SavedState => ({
@@ -238,7 +240,7 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
   let state = isKnown ? found : createState(claim.repository, found?.sequence ?? 0);
   shortenLog(register);
   const [nowMs, stamp] = [register.now(), computeStamp(config, options, register.dir)];
-  const isCheckDue = wish.what === 'due' && Math.abs(nowMs - state.checkedMs) >= CHECK_EVERY_MS;
+  const isCheckDue = wish.what === 'due' && Math.abs(nowMs - state.checkedMs) >= DAY_MS;
   const isChecked = wish.isChecked === true || isCheckDue;
   const isDayOver = computeAgeMs(sortBackups(state.points, nowMs), nowMs) >= DAY_MS;
   // A point after a failure releases the runs that were closed meanwhile.
@@ -250,8 +252,12 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
   // A change that the stamp has seen may not be committed yet. A long import is no hanging disk.
   await register.waitUntilFree(onChunk);
   const madeMs = chooseDateMs(sortBackups(state.points, nowMs), nowMs);
-  const lastSequence = state.sequence;
-  const saving = await Saving.begin({ dataDir, claim, lastSequence, madeMs, onChunk });
+  // With its count lost, this machine would take its own backup for a newer one.
+  const lost = isStateDamaged(dataDir, 'saved') && findManifest(join(claim.repository, LATEST));
+  const lastSequence = lost ? lost.sequence : state.sequence;
+  const onSilence = (): void => onProgress?.(CHECKING, 0, 1);
+  const saving = await Saving.begin({ dataDir, claim, lastSequence, madeMs, onChunk, onSilence });
+  if (lost) recordDamage(dataDir, 'files', { repaired: 1 });
   const session = { office, options, claim, saving };
   state = { ...state, sequence: saving.sequence, isOnSameDisk: saving.isOnSameDisk };
   writeState(dataDir, 'saved', state);
@@ -261,14 +267,14 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
     : 0;
   if (wantsPoint) {
     state = { ...state, invitationMs: findInvitationMs(config) };
-    await savePoint(session, madeMs, wish);
+    await savePoint(session, madeMs, { ...wish, isChecked });
   } else if (await saveChanges(session, needsCopy)) {
     writeState(dataDir, 'saved', { ...state, stamp });
     return undefined;
   }
   if (isChecked) {
-    const damage = { files: damaged, lostPoints: await removeBroken(session) };
-    state = { ...state, checkedMs: nowMs, damage: damaged > 0 ? damage : undefined };
+    await removeBroken(session, damaged);
+    state = { ...state, checkedMs: nowMs };
   }
   if (wantsPoint) state = { ...state, bytes: await rotate(session) };
   else await saving.sweep();
@@ -279,11 +285,17 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
 }
 
 /** Where the disk is full, the older copy of the store makes room, for the node too. */
-async function saveOrShrink(office: BackupOffice, wish: SaveWish, dataDir: string) {
+async function saveOrRemedy(office: BackupOffice, wish: SaveWish, dataDir: string) {
   const claim = updateClaim(office.config);
   try {
     return await save(office, wish, claim);
   } catch (error) {
+    if (isRegisterDamage(error)) {
+      office.onProgress?.(CHECKING, 0, 1);
+      if (!repairIndexes(office.register.dir)) throw error;
+      recordDamage(dataDir, 'register', { repaired: 1 });
+      return save(office, { ...wish, what: 'point' }, claim);
+    }
     if (classifyFailure(error)?.kind !== 'full') throw error;
     const lastSequence = findState(dataDir, 'saved')?.sequence ?? 0;
     const saving = await Saving.begin({ dataDir, claim, lastSequence, madeMs: 0 });
@@ -301,6 +313,7 @@ export async function saveContinuous(
   // An older register must not become the folder's newest before the operator has accepted it.
   if (isRestoreUnfinished(office.register.dir))
     throw new ExplainedError('NOT_READY', explain('errors.backup.restoreUnfinished'));
+  mendNodeFiles(office.register.dir);
   const { dataDir } = loadOptions(office.config);
   const locate = (): string => findState(dataDir, 'claim')?.repository ?? dataDir;
   try {
@@ -311,10 +324,12 @@ export async function saveContinuous(
     // A damaged register is neither written to nor checked again every few seconds.
     if (kind === 'registerDamaged' && wish.what !== 'point')
       throw new BackupError(locate(), { kind });
-    const work = () => saveOrShrink(office, wish, dataDir);
+    const work = () => saveOrRemedy(office, wish, dataDir);
     return await holdLock(office.register.dir, work, wish.maxWaitMs);
   } catch (error) {
-    const problem = classifyFailure(error);
+    const problem: BackupProblem | undefined = isRegisterDamage(error)
+      ? { kind: 'registerDamaged' }
+      : classifyFailure(error);
     if (problem === undefined) throw error;
     if (problem.kind !== 'hanging') noteProblem(dataDir, problem);
     const data = { kind: problem.kind, cause: problem.cause ?? '' };

@@ -5,7 +5,7 @@ import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 
 import { relative } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import type { Chunks } from '../../../node/src/backup/chunks.js';
-import type { StoredFile } from '../../../node/src/backup/manifest.js';
+import { hashChunk, type StoredFile } from '../../../node/src/backup/manifest.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { REGISTER_BUSY_MS } from '../register/limits.js';
 
@@ -74,6 +74,19 @@ function storeLog({ dir }: Register, chunks: Chunks): StoredFile | undefined {
   }
 }
 
+/** Whether the log still has what an earlier save has stored. */
+function beginsWith({ dir }: Register, { size, chunks }: StoredFile): boolean {
+  const descriptor = openSync(locateRegister(dir).log, 'r');
+  try {
+    return chunks.every((hash, i) => {
+      const at = i * CHUNK_BYTES;
+      return hashChunk(readAt(descriptor, at, Math.min(CHUNK_BYTES, size - at))) === hash;
+    });
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 interface Storing {
   readonly chunks: Chunks;
   /** The files of an earlier save, whose copy of the database may be kept. */
@@ -87,8 +100,11 @@ export interface StoredDatabase {
   readonly isLogOnly: boolean;
 }
 
-/** Others may write meanwhile. A checkpoint then changes only pages that the stored log has. */
-export const storeDatabase = (register: Register, storing: Storing): StoredDatabase =>
+/**
+ * Others may write meanwhile. A checkpoint then changes only pages that the stored log has.
+ * Undefined if a part of the log has changed since the earlier save.
+ */
+const storeSnapshot = (register: Register, storing: Storing): StoredDatabase | undefined =>
   register.read(() => {
     const { chunks, earlier, check } = storing;
     const { database } = locateRegister(register.dir);
@@ -97,10 +113,20 @@ export const storeDatabase = (register: Register, storing: Storing): StoredDatab
     register.get('SELECT 1 FROM sqlite_schema LIMIT 1');
     const log = storeLog(register, chunks);
     const kept = earlier.find((file) => file.name === name);
-    const isSameLog = log !== undefined && earlier.some(({ stamp }) => stamp === log.stamp);
-    if (isSameLog && kept !== undefined && chunks.hasAll([kept]))
+    const before = log && earlier.find(({ stamp }) => stamp === log.stamp);
+    if (log !== undefined && before !== undefined && !beginsWith(register, before))
+      return undefined;
+    if (log !== undefined && before !== undefined && kept !== undefined && chunks.hasAll([kept]))
       return { files: [kept, log], isLogOnly: true };
     check();
     const file = chunks.storeChunks(name, readChunks(findSqliteDescriptor(database)));
     return { files: log === undefined ? [file] : [file, log], isLogOnly: false };
   });
+
+export function storeDatabase(register: Register, storing: Storing): StoredDatabase {
+  const stored = storeSnapshot(register, storing);
+  if (stored !== undefined) return stored;
+  // The log is damaged, or an undone transaction was overwritten. A restore would stop at damage.
+  shortenLog(register, 0);
+  return present(storeSnapshot(register, { ...storing, earlier: [] }), 'nothing was compared');
+}

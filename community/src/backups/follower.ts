@@ -4,8 +4,17 @@
 import { dirname, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import { findState, needsRetry, noteProblem, writeState } from '../../../node/src/backup/state.js';
+import { formatEnglish } from '../../../messages/src/explainedError.js';
+import { listDamage } from '../../../node/src/backup/damage.js';
+import {
+  type BackupProblem,
+  findState,
+  needsRetry,
+  noteProblem,
+  writeState,
+} from '../../../node/src/backup/state.js';
 import { findOptionsFile, loadOptions, type NodeOptions } from '../../../node/src/config.js';
+import { explainDamage } from '../../../operator/src/doctor/damage.js';
 import { isFollowed, isRestoreUnfinished, updateClaim } from './claim.js';
 import type { SaveWish } from './continuous.js';
 import { computeStamp } from './stamp.js';
@@ -18,6 +27,7 @@ interface Log {
 const TICK_MS = 1000;
 const RETRY_TICKS = 3;
 const HANGING_TICKS = 30;
+const EDIT_TICKS = 10;
 /** The thread ends after this pause, which frees its memory. */
 const IDLE_TICKS = 60;
 const HOUR_MS = 3_600_000;
@@ -36,7 +46,10 @@ export class BackupFollower {
   #savedStamp = '';
   #isChecking = false;
   #failure = '';
-  #damageCheckedMs = 0;
+  /** For how long node.toml has been unreadable. */
+  #unreadTicks = 0;
+  /** The damage of each subject that is in the log. */
+  readonly #loggedMs = new Map<string, number>();
 
   private constructor(config: string, { dataDir }: NodeOptions) {
     this.#setup = { config, dir: dirname(config) };
@@ -112,7 +125,10 @@ export class BackupFollower {
     const needsCopy = findState(this.#dataDir, 'log')?.needsCopy === true;
     const isDue =
       isFailing || needsCopy ? this.#quietTicks >= RETRY_TICKS : stamp !== this.#savedStamp;
-    if (isDue && files !== undefined) void this.#save('due', stamp);
+    // What stays unreadable is no edit. The save repairs it, or reports it.
+    this.#unreadTicks = files === undefined ? this.#unreadTicks + 1 : 0;
+    if (isDue && (files !== undefined || this.#unreadTicks > EDIT_TICKS))
+      void this.#save('due', stamp);
     else if (this.#quietTicks >= IDLE_TICKS) this.#release();
   }
 
@@ -155,13 +171,20 @@ export class BackupFollower {
     this.#failure = report.kind === 'failed' ? report.code : '';
     // The node logs what is wrong with the disk, and a busy register is tried again.
     if (report.kind === 'failed' && !['BACKUP_FAILING', 'NOT_READY'].includes(report.code)) {
-      noteProblem(this.#dataDir, { kind: 'unwritable', cause: report.code });
+      const problem: BackupProblem = report.isRegister
+        ? { kind: 'registerDamaged' }
+        : { kind: 'unwritable', cause: report.code };
+      noteProblem(this.#dataDir, problem);
       if (report.code !== before)
         this.#log?.warn({ code: report.code, error: report.message }, 'the backup failed');
     }
-    const { damage, checkedMs = 0 } = findState(this.#dataDir, 'saved') ?? {};
-    if (damage === undefined || checkedMs === this.#damageCheckedMs) return;
-    this.#damageCheckedMs = checkedMs;
-    this.#log?.warn(damage, 'the backup was damaged and is written again: check its disk');
+    // The node logs what concerns its store.
+    for (const damage of listDamage(this.#dataDir)) {
+      const { subject, foundMs } = damage;
+      if (subject === 'store' || this.#loggedMs.get(subject) === foundMs) continue;
+      this.#loggedMs.set(subject, foundMs);
+      const error = explainDamage(damage).map(formatEnglish).join(' ');
+      if (error !== '') this.#log?.warn({ subject, error }, 'stored data were damaged');
+    }
   }
 }

@@ -8,11 +8,13 @@ import { findSource, listPointPaths } from '../../../node/src/backup/findSource.
 import { findBackupKey, findClosedLock } from '../../../node/src/backup/lock.js';
 import type { Unlocked } from '../../../node/src/backup/manifest.js';
 import { findNewestErasures, listRelated } from '../../../node/src/backup/related.js';
+import { findBackupProblem, findState } from '../../../node/src/backup/state.js';
 import { loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
 import { listHeld, releaseHeld } from '../invoices/held.js';
 import { recordRestore } from '../invoices/runTable.js';
 import { findRegisterDir } from '../office/registerDir.js';
+import { checkRegister, isRegisterDamage, repairIndexes } from '../register/checksums.js';
 import { locateRegister, Register } from '../register/database.js';
 import {
   addErasures,
@@ -23,6 +25,8 @@ import {
 import { BACKUP_BUSY_MS } from '../register/limits.js';
 import { hasRegister, openRegister, useRegister } from '../office/openRegister.js';
 import { listKeptGroups } from '../register/sources.js';
+import { checkImported } from './importedFiles.js';
+import { mendNodeFiles } from './nodeFiles.js';
 
 /** A file of the backup, under its name in the restored folder. */
 interface BackupFile {
@@ -61,21 +65,27 @@ export async function holdLock<Result>(
   }
 }
 
-/**
- * The register's files other than its database, with the imported ones of these `hashes`. Its
- * passwords go only into an encrypted backup.
- */
-export function listFilesBeside(
-  register: Register,
-  { dataDir }: NodeOptions,
-  hashes: Iterable<string>,
-): BackupFile[] {
-  const { erasures, passwords, sources } = locateRegister(register.dir);
+/** The register's small files. Its passwords go only into an encrypted backup. */
+export function listFilesBeside(register: Register, { dataDir }: NodeOptions): BackupFile[] {
+  const { erasures, passwords } = locateRegister(register.dir);
   const own = [erasures, ...(findClosedLock(dataDir) === undefined ? [] : [passwords])];
-  return [
-    ...own.filter((path) => existsSync(path)),
-    ...Array.from(hashes, (hash) => join(sources, hash)),
-  ].map((path) => ({ name: relative(register.dir, path), from: { path } }));
+  return own.filter((path) => existsSync(path)).map((path) => nameFile(register, path));
+}
+
+const nameFile = ({ dir }: Register, path: string): BackupFile => ({
+  name: relative(dir, path),
+  from: { path },
+});
+
+/** The imported files for a whole backup, after it has repaired those that it can. */
+async function listSoundImports(register: Register, { dataDir }: NodeOptions) {
+  const repository = findState(dataDir, 'claim')?.repository;
+  const hasBackup = repository !== undefined && findBackupProblem(dataDir) === undefined;
+  const backups = hasBackup ? [{ repository, key: findBackupKey(dataDir) }] : [];
+  const damaged = new Set(await checkImported(register, { dataDir, backups }));
+  const kept = new Set(listKeptGroups(register).flatMap(({ hashes }) => hashes));
+  const { sources } = locateRegister(register.dir);
+  return [...kept.difference(damaged)].map((hash) => nameFile(register, join(sources, hash)));
 }
 
 /** Calls `save` with a consistent copy of the node's register, or with no files if it has none. */
@@ -90,6 +100,7 @@ export async function backUpRegister<Result>(
 ): Promise<Result> {
   const { config, file, dir = findRegisterDir({ config }) } = from;
   if (dir === undefined || !hasRegister(dir)) return save([]);
+  mendNodeFiles(dir);
   const { database, backupCopy } = locateRegister(dir);
   const copyAndSave = async (register: Register): Promise<Result> => {
     recordBackup(register, file, 'REPLACE');
@@ -98,13 +109,14 @@ export async function backUpRegister<Result>(
     try {
       const copy = join(backupCopy, 'register.db');
       const held = listHeld(register);
-      register.checkIntegrity();
+      checkRegister(dir);
       register.run('VACUUM INTO ?', copy);
       chmodSync(copy, 0o600);
-      const imported = new Set(listKeptGroups(register).flatMap(({ hashes }) => hashes));
+      const options = loadOptions(config);
       const result = await save([
         { name: relative(dir, database), from: { path: copy } },
-        ...listFilesBeside(register, loadOptions(config), imported),
+        ...listFilesBeside(register, options),
+        ...(await listSoundImports(register, options)),
       ]);
       if (from.releases !== false) releaseHeld(register, held);
       return result;
@@ -131,24 +143,37 @@ function salvageErasures(from: Unlocked): string[] {
   return [...beside, ...(parseErasures(findNewestErasures(from) ?? '') ?? [])];
 }
 
+/** For a restore: whether the register in an unpacked backup is sound, or could be repaired. */
+export function isRegisterSound(dir: string): boolean {
+  try {
+    if (hasRegister(dir)) checkRegister(dir);
+    return true;
+  } catch (error) {
+    if (!isRegisterDamage(error)) throw error;
+    return repairIndexes(dir);
+  }
+}
+
 /**
  * Erases again, in the unpacked backup in `dir`, whoever is on the list beside the backup or on the
  * given one. Returns the lists that it applied, or undefined if the backup has no register. Throws
  * NOT_FOUND, FILE_FORMAT.
  */
-export function restoreRegister(
+export async function restoreRegister(
   dir: string,
   { file, erasures }: { readonly file: string; readonly erasures?: string | undefined },
-): readonly string[] | undefined {
+): Promise<readonly string[] | undefined> {
   if (!hasRegister(dir)) return undefined;
   const source = findSource(file);
-  const points = source.form === 'file' ? [file] : listPointPaths(source.repository);
-  const lists = [...listErasureFiles(points), ...(erasures === undefined ? [] : [erasures])];
+  const beside = source.form === 'file' ? listErasureFiles([file]) : [];
+  const lists = [...beside, ...(erasures === undefined ? [] : [erasures])];
   // The source may be an old copy, whose lists lack what the folder in use has recorded since.
-  const key = findBackupKey(join(dir, DATA));
-  const later = listRelated(file, dir).flatMap((repository) =>
-    salvageErasures({ repository, key }),
-  );
+  const dataDir = join(dir, DATA);
+  const backups = [
+    ...(source.form === 'file' ? [] : [source.repository]),
+    ...listRelated(file, dir),
+  ].map((repository) => ({ repository, key: findBackupKey(dataDir) }));
+  const later = backups.flatMap(salvageErasures);
   addErasures(locateRegister(dir).erasures, [...lists.flatMap(readErasures), ...later]);
   const register = openRegister(dir);
   // Retention waits until the restored node has checked its clock.
@@ -156,9 +181,10 @@ export function restoreRegister(
   try {
     if (source.form !== 'folder') recordBackup(register, file, 'IGNORE');
     recordRestore(register);
+    await checkImported(register, { dataDir, backups });
   } finally {
     register.close();
   }
   // A repository has brought its own newest list.
-  return source.form === 'file' ? lists : [source.repository, ...(erasures ? [erasures] : [])];
+  return source.form === 'file' ? lists : [source.repository, ...lists];
 }

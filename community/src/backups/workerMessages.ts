@@ -6,8 +6,14 @@ export interface FollowerSetup {
 }
 
 /** This step reports no progress, and does not touch the backup disk. */
-export const CHECKING_REGISTER = 'checking the register';
+export const CHECKING = 'checking the stored data';
 
 export type WorkerReport =
   | { readonly kind: 'progress' | 'checking' | 'saved' }
-  | { readonly kind: 'failed'; readonly code: string; readonly message: string };
+  | {
+      readonly kind: 'failed';
+      readonly code: string;
+      readonly message: string;
+      /** The register is too damaged to open. */
+      readonly isRegister?: boolean;
+    };

@@ -41,7 +41,7 @@ import { listTasks } from './tasks.js';
 const ATTENTION_KINDS = [
   ...(['halted', 'degraded', 'alarms', 'parked', 'oldBackup', 'returned'] as const),
   ...(['endedMandates', 'notices', 'mails', 'offline'] as const),
-  ...(['backupFailing', 'backupDamage'] as const),
+  ...(['backupFailing', 'damage', 'backupDamage', 'repaired'] as const),
   ...(['mailPassword', 'sourcePasswords', 'jobs', 'bankFiles'] as const),
   ...(['missingStatements', 'bankDifference', 'missingOrders'] as const),
   ...(['suspended', 'unsent', 'retention', 'tasks'] as const),
@@ -129,7 +129,8 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
   const data = findSettings(register) && hasMembers ? summariseData(register) : undefined;
   const [bank, runs] = [summariseBank(register), listDocumentRuns(register)];
   const accounts = listAccountBalances(register);
-  const { backups, isOnSameDisk, continuous } = listBackups(office);
+  const { backups, isOnSameDisk, continuous, findings } = listBackups(office);
+  const own = findings.filter(({ subject }) => subject !== 'backup');
   const backupAgeMs = computeAgeMs(backups, register.now());
   return {
     noDetails: address === '' || iban === '',
@@ -151,6 +152,8 @@ function inspectRegister(office: Office, unsent: readonly UnsentLetter[]): Findi
     mails: countTroubledMails(register),
     oldBackup: runs.length > 0 && backupAgeMs > OLD_BACKUP_MS,
     backupFailing: continuous.problem !== undefined,
+    damage: own.some(({ isRepaired }) => !isRepaired),
+    repaired: own.some(({ isRepaired }) => isRepaired),
     backupDamage: continuous.damage !== undefined,
     sameDisk: runs.length > 0 && isOnSameDisk && !hasRecentDownload(register),
   };

@@ -15,6 +15,7 @@ import { explainError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import type { Register } from '../register/database.js';
 import { Calendar } from './delivery.js';
+import { repairCopy } from './repairCopy.js';
 import { type Arrival, findEarlierImports } from './earlierImport.js';
 import {
   addNote,
@@ -140,7 +141,10 @@ export class Importer {
       const { point, only, isWatched } = this.#options;
       const isAlone = isWatched !== true && this.#paths.size === 1 && this.#paths.has(file.name);
       const sharesPoint = point !== undefined && !isAlone && (only ?? answers.point) === undefined;
-      return this.#importFile(file, { ...this.#options, ...answers }, sharesPoint);
+      const given = { ...this.#options, ...answers };
+      const isRepaired = given.isPreview !== true && repairCopy(this.#register, file.bytes);
+      const outcome = this.#importFile(file, given, sharesPoint);
+      return isRepaired ? addNote(outcome, explain('errors.damage.copyRepaired')) : outcome;
     } catch (error) {
       // The register's own faults, such as a full disk, would meet every file.
       if (!isFileFault(error)) throw error;

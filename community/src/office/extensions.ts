@@ -11,6 +11,7 @@ import { SEAL_TABLES } from '../invoices/sealTables.js';
 import { ENERGY_TABLES } from '../reports/tables.js';
 import { EARLIER_ENERGY } from '../sharing/energySums.js';
 import { RUN_TABLES } from '../sharing/tables.js';
+import { CHECKSUM_TABLES } from '../register/checksums.js';
 import { DAY_RESULTS } from '../register/dayCache.js';
 import type { RegisterExtension } from '../register/extension.js';
 import { IMPORT_TABLES } from '../importing/importTables.js';
@@ -56,4 +57,5 @@ export const EXTENSIONS: readonly RegisterExtension[] = [
   FETCHED_PRICES,
   EDA_TABLES,
   SAFE_SETTINGS,
+  CHECKSUM_TABLES,
 ];

@@ -5,6 +5,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { makeFolder } from '../../../formats/src/files/write.js';
+import { checkRows, createChecksums, dropChecksums } from '../register/checksums.js';
 import { handOverRegister, loadSqlite, locateRegister, Register } from '../register/database.js';
 import { createBilledLookUp } from '../sharing/billedValues.js';
 import { listAllErasedSpans } from '../sharing/revisions.js';
@@ -76,11 +77,16 @@ export function migrate(register: Register): void {
   if (listPendingMigrations(register).length === 0) return;
   register.transact(() => {
     // Another process may have migrated while this one waited for the lock.
-    for (const { name, step, count } of listPendingMigrations(register)) {
+    const pending = listPendingMigrations(register);
+    if (pending.length === 0) return;
+    checkRows(register);
+    dropChecksums(register);
+    for (const { name, step, count } of pending) {
       if (typeof step === 'string') register.exec(step);
       else step(register);
       register.run('INSERT OR REPLACE INTO migrations VALUES (?, ?)', name, count);
     }
+    createChecksums(register);
   });
 }
 

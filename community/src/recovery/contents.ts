@@ -1,6 +1,7 @@
 // What a recovery copy contains once it is decrypted, and how the register's rows get in and out.
 // Rows are copied rather than SQLite's pages, so that passwords and deleted data stay behind, and
 // a change to one row changes one piece.
+import { quoteName } from '../register/checksums.js';
 import type { Register } from '../register/database.js';
 
 export const COPY_FORMAT = 2;
@@ -42,8 +43,6 @@ export const LOCAL_TABLES: readonly string[] = [
 ];
 export const SEQUENCES = 'sqlite_sequence';
 const BATCH_ROWS = 256;
-
-export const quoteName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
 export const readSchema = (register: Register): SchemaEntry[] =>
   register.all<SchemaEntry>(

@@ -12,6 +12,7 @@ import { clearCalls } from '../access/apiCalls.js';
 import { recordRestore } from '../invoices/runTable.js';
 import { applyErasures } from '../office/erase.js';
 import { migrate, useRegister } from '../office/openRegister.js';
+import { createChecksums, quoteName } from '../register/checksums.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { addErasures, computeErasureMark } from '../register/erasureList.js';
 import { NEEDS_SCRUB_META } from '../register/settings.js';
@@ -21,7 +22,6 @@ import {
   dumpRows,
   insertRows,
   LOCAL_TABLES,
-  quoteName,
   readSchema,
   SEQUENCES,
 } from './contents.js';
@@ -62,6 +62,7 @@ function replaceRows(register: Register, { schema, rows }: CopyIndex, fetched: F
   migrate(register);
   for (const { table, batches } of own)
     for (const json of batches) insertRows(register, table, json);
+  createChecksums(register);
 }
 
 function listErasedMarks(register: Register, prefixes: readonly string[]): string[] {

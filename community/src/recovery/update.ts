@@ -1,17 +1,16 @@
 // Brings the centre's own recovery copy up to date, from which the neighbours fetch theirs. It
 // reads the register batch by batch, and encrypts only the batches that have changed.
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { equalBytes, fromHex, toHex } from '../../../core/src/bytes.js';
 import { encode } from '../../../core/src/codec/codec.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { COPY_RESERVE_BYTES, MAX_COPY_BYTES, MAX_COPY_PIECES } from '../../../core/src/limits.js';
-import { joinGroup } from '../../../platform/src/fileGroup.js';
+import { findSoundFile, joinGroup } from '../../../platform/src/fileGroup.js';
 import { type CopyFiles, measureFreeBytes } from '../../../node/src/registerCopy/files.js';
 import { ERASURE_PREFIX_BYTES, manifestField } from '../../../node/src/registerCopy/format.js';
 import { seal } from '../../../node/src/registerCopy/sealing.js';
-import { readBoundedFile } from '../../../platform/src/textFile.js';
+import { CHECKSUMS, checkRows } from '../register/checksums.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { computeErasureMark, findErasures } from '../register/erasureList.js';
 import { listKeptGroups } from '../register/sources.js';
@@ -57,15 +56,28 @@ class Sealer {
     this.#present = present;
   }
 
+  #computeKey(text: string): string {
+    return createHash('sha256').update(this.#publicKey).update(text).digest('hex');
+  }
+
+  #findPieces(key: string): Piece[] | undefined {
+    const before = this.#before[key];
+    const isKept = before?.every(([name]) => this.#present.has(name)) === true;
+    return this.sealed[key] ?? (isKept ? before : undefined);
+  }
+
+  /** Whether `add` would not have to read the content. */
+  has(text: string): boolean {
+    return this.#findPieces(this.#computeKey(text)) !== undefined;
+  }
+
   /** Returns the names of the pieces. With `read`, `text` only identifies the content. */
   async add(
     text: string,
     read = (): Iterable<Uint8Array> => [Buffer.from(text)],
   ): Promise<string[]> {
-    const key = createHash('sha256').update(this.#publicKey).update(text).digest('hex');
-    const before = this.#before[key];
-    const isKept = before?.every(([name]) => this.#present.has(name)) === true;
-    const pieces = this.sealed[key] ?? (isKept ? before : await this.#seal(read()));
+    const key = this.#computeKey(text);
+    const pieces = this.#findPieces(key) ?? (await this.#seal(read()));
     this.sealed[key] = pieces;
     this.#pieces += pieces.length;
     for (const [, bytes] of pieces) this.#bytes += bytes;
@@ -93,8 +105,9 @@ async function sealSources(register: Register, sealer: Sealer) {
     if (group.isFull) groups.push(await sealer.add(`group ${group.stamp}`, () => joinGroup(group)));
     else
       for (const hash of group.hashes) {
-        const read = (): Uint8Array[] => [readBoundedFile(join(group.folder, hash))];
-        sources.push({ hash, pieces: await sealer.add(`source ${hash}`, read) });
+        const key = `source ${hash}`;
+        const bytes = sealer.has(key) ? Buffer.alloc(0) : findSoundFile(group.folder, hash);
+        if (bytes) sources.push({ hash, pieces: await sealer.add(key, () => [bytes]) });
       }
   }
   return { sources, groups };
@@ -102,10 +115,12 @@ async function sealSources(register: Register, sealer: Sealer) {
 
 /** The summary is sealed last. */
 async function sealRegister(register: Register, sealer: Sealer, community: Community) {
+  checkRows(register);
   const schema = readSchema(register);
+  const isCopied = (name: string): boolean => name !== CHECKSUMS && !LOCAL_TABLES.includes(name);
   const tables = schema.flatMap(({ type, name }) => (type === 'table' ? [name] : []));
   const rows: CopyIndex['rows'][number][] = [];
-  for (const table of [...tables.filter((name) => !LOCAL_TABLES.includes(name)), SEQUENCES])
+  for (const table of [...tables.filter(isCopied), SEQUENCES])
     for (const json of dumpRows(register, table))
       rows.push({ table, pieces: await sealer.add(json) });
   const imported = await sealSources(register, sealer);

@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { crc32 } from 'node:zlib';
 import type * as Sqlite from '@photostructure/sqlite';
 import type { z } from 'zod';
 import { assert } from '../../../core/src/assert.js';
@@ -127,11 +128,16 @@ export class Register {
         explain('errors.register.unwritable', { path, message }),
       );
     }
+    this.#database.function('crc32', { deterministic: true }, (bytes: Uint8Array) =>
+      BigInt(crc32(bytes)),
+    );
+    // A row that REPLACE deletes reaches the checksums only with `recursive_triggers`.
     // Temporary files would put personal data outside the register's folder. On macOS, only
     // `fullfsync` empties the drive's own cache.
     this.exec(`PRAGMA busy_timeout = ${REGISTER_BUSY_MS}; PRAGMA journal_mode = WAL;
       PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA foreign_keys = ON;
-      PRAGMA temp_store = MEMORY; PRAGMA journal_size_limit = 0; PRAGMA fullfsync = ON`);
+      PRAGMA temp_store = MEMORY; PRAGMA journal_size_limit = 0; PRAGMA fullfsync = ON;
+      PRAGMA recursive_triggers = ON`);
   }
 
   all<Row>(sql: string, ...values: readonly SqlValue[]): Row[] {
@@ -256,14 +262,6 @@ export class Register {
   writeMeta<Value>({ name, type }: MetaKey<Value>, value: NoInfer<Value> | null): void {
     assert(value === null || type.safeParse(value).success, `${name} has its declared type`);
     this.run('INSERT OR REPLACE INTO meta VALUES (?, ?)', name, JSON.stringify(value));
-  }
-
-  /** Reads the whole database. Throws FILE_FORMAT if its structure is damaged. */
-  checkIntegrity(): void {
-    const message = this.get<{ quick_check: string }>('PRAGMA quick_check(1)')?.quick_check ?? '';
-    if (message === 'ok') return;
-    const why = explain('errors.register.damaged', { path: this.#path, message });
-    throw new ExplainedError('FILE_FORMAT', why);
   }
 
   /** Rewrites the database. Its temporary copy may be too large for memory, and stays beside it. */

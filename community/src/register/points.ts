@@ -99,7 +99,10 @@ export function savePoint(register: Register, point: NewPoint): void {
     if (overlapsPending(register, point))
       throw new ExplainedError('CONFLICT', explain('errors.eda.pending', { id }));
     register.run(
-      'INSERT OR REPLACE INTO points VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
+      // REPLACE would delete the row first, and so mark all its closed days as changed.
+      `INSERT INTO points VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10) ON CONFLICT DO UPDATE
+       SET (member, id, point, direction, firstDay, lastDay, factorPpm, fractionPpm, rank)
+         = (?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)`,
       ...[point.row, point.member, id, normalisePoint(id), direction, firstDay, lastDay],
       ...[point.factorPpm ?? WHOLE_PPM, point.fractionPpm ?? 0n, point.rank ?? 0],
     );

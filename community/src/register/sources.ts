@@ -3,7 +3,7 @@
 // extract takes the place of the copy (extracts.ts).
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type FileGroup, inspectGroup } from '../../../platform/src/fileGroup.js';
+import { type FileGroup, inspectGroup, nameFile } from '../../../platform/src/fileGroup.js';
 import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import type { Mapping } from '../../../formats/src/portal/mapping.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
@@ -125,13 +125,21 @@ function listKeptHashes(register: Register, firstId = 0, endId = Number.MAX_SAFE
 export const findLastSource = (register: Register): number =>
   register.get<{ id?: number }>('SELECT max(id) AS id FROM sources')?.id ?? 0;
 
-/** Leaves out missing files. Two sources may keep the same file, also in different groups. */
-export function* listKeptGroups(register: Register): Generator<KeptGroup> {
+/** The files that should be there. Two sources may keep the same file, also in different groups. */
+export function* listWantedGroups(register: Register): Generator<Omit<KeptGroup, 'stamp'>> {
   const [folder, lastId] = [locateRegister(register.dir).sources, findLastSource(register)];
   for (let index = 0; index * GROUP_SOURCES <= lastId; index++) {
     const endId = (index + 1) * GROUP_SOURCES;
-    const group = inspectGroup(folder, listKeptHashes(register, endId - GROUP_SOURCES, endId));
-    if (group.hashes.length > 0) yield { ...group, index, isFull: endId <= lastId };
+    const hashes = listKeptHashes(register, endId - GROUP_SOURCES, endId);
+    yield { folder, hashes, index, isFull: endId <= lastId };
+  }
+}
+
+/** Leaves out missing files. */
+export function* listKeptGroups(register: Register): Generator<KeptGroup> {
+  for (const wanted of listWantedGroups(register)) {
+    const group = { ...wanted, ...inspectGroup(wanted.folder, wanted.hashes) };
+    if (group.hashes.length > 0) yield group;
   }
 }
 
@@ -151,6 +159,18 @@ export function storeSourceFile(register: Register, hash: Uint8Array, bytes: Uin
       explain('errors.meterImport.copyUnwritable', { path, code: String(code) }),
     );
   }
+}
+
+/** Writes a copy again, unless the register keeps no file with these bytes. Returns its name. */
+export function repairSourceFile(register: Register, bytes: Uint8Array): string | undefined {
+  const name = nameFile(bytes);
+  const hash = Buffer.from(name, 'hex');
+  // The transaction keeps an erasure from dropping the file in between.
+  return register.transact(() => {
+    if (!listKeptHashes(register).includes(name)) return undefined;
+    storeSourceFile(register, hash, bytes);
+    return name;
+  });
 }
 
 /** Deletes the copies that were dropped, or that an interrupted import left behind. */

@@ -19,7 +19,7 @@ import type { Register } from './database.js';
 import type { Office } from './office.js';
 import { RETENTION_DAY_META } from './settings.js';
 
-function findNode({ dir }: Register): NodeOptions | undefined {
+export function findNode({ dir }: Register): NodeOptions | undefined {
   const config = [dir, join(dir, 'centre')].map((at) => join(at, 'node.toml')).find(existsSync);
   return config === undefined ? undefined : loadOptions(config);
 }

@@ -14,6 +14,15 @@ import { findSupplier, listInvoices, listReissues } from './invoices.js';
 import { findPendingCorrection, keepChangesInSums } from './pendingCorrections.js';
 import { listUnbilledDays } from './corrections.js';
 
+const MARK_SETTING_CHANGES = `  UPDATE run_days SET isTouched = 1 WHERE isTouched = 0
+    AND day BETWEEN coalesce(NEW.firstDay, day) AND coalesce(NEW.lastDay, day)
+    AND (day >= (SELECT CAST(value AS INTEGER) FROM meta WHERE name = 'pointsDatedFrom')
+      OR (SELECT json_extract(value, '$.closedDays') FROM meta WHERE name = 'settings') = 'correct')
+    AND run = (SELECT max(run) FROM run_days AS other WHERE other.day = run_days.day)
+    AND EXISTS (SELECT 1 FROM run_points WHERE day = run_days.day AND run = run_days.run
+      AND direction = NEW.direction AND id = NEW.id
+      AND (fractionPpm, rank, factorPpm) != (NEW.fractionPpm, NEW.rank, NEW.factorPpm));`;
+
 /**
  * Marks the closed days on which a point's row and the billed holder disagree. It spares the
  * others, because a member list is imported again and again.
@@ -104,14 +113,7 @@ CREATE TABLE reissues (
 ) STRICT;
 CREATE INDEX reissues_by_member ON reissues (member, run);
 CREATE TRIGGER point_settings_changed AFTER INSERT ON points BEGIN
-  UPDATE run_days SET isTouched = 1 WHERE isTouched = 0
-    AND day BETWEEN coalesce(NEW.firstDay, day) AND coalesce(NEW.lastDay, day)
-    AND (day >= (SELECT CAST(value AS INTEGER) FROM meta WHERE name = 'pointsDatedFrom')
-      OR (SELECT json_extract(value, '$.closedDays') FROM meta WHERE name = 'settings') = 'correct')
-    AND run = (SELECT max(run) FROM run_days AS other WHERE other.day = run_days.day)
-    AND EXISTS (SELECT 1 FROM run_points WHERE day = run_days.day AND run = run_days.run
-      AND direction = NEW.direction AND id = NEW.id
-      AND (fractionPpm, rank, factorPpm) != (NEW.fractionPpm, NEW.rank, NEW.factorPpm));
+${MARK_SETTING_CHANGES}
 END;
 `;
 
@@ -218,6 +220,8 @@ export const RUN_TABLES: RegisterExtension = {
     REVISIONS_SCHEMA,
     ERASURE_SCHEMA,
     WITHHELD_SCHEMA,
+    `CREATE TRIGGER point_settings_updated AFTER UPDATE ON points BEGIN
+     ${MARK_SETTING_CHANGES} END`,
   ],
   listObstacles,
   exportMember,

@@ -30,7 +30,7 @@ import {
   isRestoreUnfinished,
   RESTORED,
 } from '../../../community/src/backups/claim.js';
-import { restoreRegister } from '../../../community/src/backups/register.js';
+import { isRegisterSound, restoreRegister } from '../../../community/src/backups/register.js';
 import { readKeyInfo } from '../../../operator/src/keys/keyInfo.js';
 import { formatSetUp } from './defaultDir.js';
 import { editNodeFile, renewHomesAddress } from '../../../community/src/office/nodeFile.js';
@@ -128,12 +128,12 @@ export async function restoreCommunity(
       damaged: recovered.damaged,
       newestHeight: String(recovered.newestHeight),
     };
-    const erasureLists = restoreRegister(folder, { file, erasures });
+    const erasureLists = await restoreRegister(folder, { file, erasures });
     if (erasureLists !== undefined) report?.({ kind: 'register', file, erasureLists });
     await adaptToMachine(config, { homesHost, report });
     writeText(join(folder, RESTORED), JSON.stringify(facts), { flush: true });
   };
-  await restoreBackup({ file, keys }, dir, async () => undefined, finish);
+  await restoreBackup({ file, keys, isRegisterSound }, dir, async () => undefined, finish);
 }
 
 /** A whole backup enters itself in the register just before it copies it. */

@@ -8,6 +8,7 @@ import { equalBytes } from '../../../core/src/bytes.js';
 import type { Hash } from '../../../core/src/hash.js';
 import type { Log } from '../ports.js';
 import type { BlockStore } from '../store/store.js';
+import { recordDamage } from './damage.js';
 import type { BackupKey } from './encryption.js';
 import type { LoggedBlock } from './logFile.js';
 import { LogWriter, SEGMENT_BYTES } from './logWriter.js';
@@ -15,10 +16,11 @@ import { locateChain, measureSpace, prepareWriting } from './repository.js';
 import {
   BackupError,
   type BackupProblem,
-  type Claim,
   classifyFailure,
   describeBackupProblem,
   findState,
+  isStateDamaged,
+  type States,
   writeState,
 } from './state.js';
 
@@ -42,11 +44,12 @@ export const openBlockLog = (needs: BlockLogNeeds): BlockLog | undefined =>
   findState(needs.dataDir, 'claim') && new BlockLog(needs);
 
 export class BlockLog {
-  #isStoreDamaged: () => boolean = () => false;
+  #onTick: () => void = () => undefined;
   /** What is wrong with the backup, of the blocks or of the register, with its remedy. */
   trouble: string | undefined;
   readonly #needs: BlockLogNeeds;
-  #claim: Claim | undefined;
+  /** What the state files said last. */
+  readonly #kept: Partial<States> = {};
   #writer: LogWriter | undefined;
   /** The newest block, which the store may not have yet. */
   #decided: DecidedBlock | undefined;
@@ -65,9 +68,9 @@ export class BlockLog {
     this.#needs = needs;
   }
 
-  /** While the store is damaged, the copies of it that the backup has are not replaced. */
-  start(isStoreDamaged: () => boolean): void {
-    this.#isStoreDamaged = isStoreDamaged;
+  /** `onTick` runs every second, to look at what the backup's thread has found. */
+  start(onTick: () => void): void {
+    this.#onTick = onTick;
     this.#tick();
   }
 
@@ -76,6 +79,7 @@ export class BlockLog {
     if (this.#running !== undefined && this.#ticks - this.#progressTick > HANGING_TICKS)
       this.#problem = { kind: 'hanging' };
     this.#report();
+    this.#onTick();
     void this.#run();
     this.#timer = setTimeout(() => this.#tick(), TICK_MS).unref();
   }
@@ -104,7 +108,7 @@ export class BlockLog {
     if (kind !== 'behind' && kind !== 'hanging') await this.#wait();
     if (this.#problem?.kind === 'ahead' && !this.#hasReleased) {
       this.#report();
-      throw new BackupError(this.#claim?.repository ?? '', this.#problem);
+      throw new BackupError(this.#kept.claim?.repository ?? '', this.#problem);
     }
     this.#hasReleased = true;
   }
@@ -153,15 +157,29 @@ export class BlockLog {
     return largest(this.#decided?.height ?? 0n, this.#findTip());
   }
 
+  /** The backup cannot hold these two files, so a damaged one is written again from memory. */
+  #keepState<Name extends 'claim' | 'key'>(name: Name): States[Name] | undefined {
+    const { dataDir } = this.#needs;
+    const found = findState(dataDir, name);
+    const kept = this.#kept[name] as States[Name] | undefined;
+    if (found === undefined && kept !== undefined && isStateDamaged(dataDir, name)) {
+      writeState(dataDir, name, kept);
+      recordDamage(dataDir, 'files', { repaired: 1 });
+      return kept;
+    }
+    Object.assign(this.#kept, { [name]: found });
+    return found;
+  }
+
   /** Appends some blocks. Returns true if the log has to be opened again. */
   async #step(): Promise<boolean> {
     const { dataDir } = this.#needs;
-    const claim = findState(dataDir, 'claim');
+    this.#keepState('key');
+    const claim = this.#keepState('claim');
     if (claim === undefined || this.#isStopped) {
       this.#writer = undefined;
       return false;
     }
-    this.#claim = claim;
     const key = await prepareWriting(dataDir, claim);
     const writer = await this.#openWriter(locateChain(claim), key);
     if (this.#isStopped) return false;
@@ -189,11 +207,13 @@ export class BlockLog {
       return before;
     }
     const writer = await LogWriter.open(chain, this.#findTip(), key);
-    if (writer.end < (before?.end ?? writer.highest))
+    if (writer.end < (before?.end ?? writer.highest)) {
+      recordDamage(this.#needs.dataDir, 'backup', { repaired: 1 });
       this.#needs.log.warn(
         { height: `${writer.end + 1n}` },
         "the backup's block log is damaged, and is written again from this height",
       );
+    }
     this.#checkedTick = this.#ticks;
     this.#writer = writer;
     return writer;
@@ -233,7 +253,7 @@ export class BlockLog {
   #report(): void {
     const { dataDir, log } = this.#needs;
     const problem = this.#problem ?? findState(dataDir, 'problem');
-    const folder = (this.#claim ?? findState(dataDir, 'claim'))?.repository ?? '';
+    const folder = (this.#kept.claim ?? findState(dataDir, 'claim'))?.repository ?? '';
     const trouble = problem && describeBackupProblem(folder, problem);
     if (trouble !== this.trouble && trouble === undefined) log.info({}, 'the backup works again');
     else if (trouble !== this.trouble)
@@ -243,7 +263,6 @@ export class BlockLog {
       name: basename(folder),
       height: `${this.#findTip()}`,
       needsCopy: this.#needsCopy,
-      isStoreDamaged: this.#isStoreDamaged(),
       problem: this.#problem,
     };
     if (JSON.stringify(state) === this.#reported) return;

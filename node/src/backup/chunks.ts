@@ -5,7 +5,14 @@ import { gzipSync } from 'node:zlib';
 import { makeDirectory } from '../../../platform/src/directory.js';
 import { type BackupKey, encrypt } from './encryption.js';
 import { type FileGroup, joinGroup } from '../../../platform/src/fileGroup.js';
-import { CHUNKS, findChunk, hashChunk, locateChunk, type StoredFile } from './manifest.js';
+import {
+  CHUNKS,
+  findChunk,
+  formatStamp,
+  hashChunk,
+  locateChunk,
+  type StoredFile,
+} from './manifest.js';
 import type { PackedFile } from './pack.js';
 import { inheritOwner, PART, replaceShared } from './replaceShared.js';
 import { splitBytes, splitFile } from './split.js';
@@ -47,14 +54,17 @@ export class Chunks {
     const byName = new Map(earlier.map((file) => [file.name, file]));
     return files.map((file) => {
       const { name, from } = file;
-      if (from instanceof Uint8Array) return this.storeChunks(name, splitBytes(from));
+      const storeChanged = (stamp: string | undefined, content: Iterable<Uint8Array>) => {
+        const before = byName.get(name);
+        if (stamp !== undefined && before?.stamp === stamp && this.hasAll([before])) return before;
+        return { ...this.storeChunks(name, content), stamp };
+      };
+      if (from instanceof Uint8Array) return storeChanged(file.stamp, splitBytes(from));
       const descriptor = 'path' in from ? openSync(from.path, 'r') : from.descriptor;
       try {
         const { size: sizeNow, mtimeMs } = fstatSync(descriptor);
         const size = 'size' in from ? from.size : sizeNow;
-        const [stamp, before] = [`${size} ${mtimeMs}`, byName.get(name)];
-        if (before?.stamp === stamp && this.hasAll([before])) return before;
-        return { ...this.storeChunks(name, splitFile(descriptor, size)), stamp };
+        return storeChanged(formatStamp({ size, mtimeMs }), splitFile(descriptor, size));
       } finally {
         if ('path' in from) closeSync(descriptor);
       }

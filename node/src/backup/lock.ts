@@ -1,7 +1,6 @@
 // All encrypted backups of a community have one random key. The machine keeps it, and each backup
 // carries a lock: that key, sealed for the recovery code. A new code changes only the lock.
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { toHex } from '../../../core/src/bytes.js';
@@ -9,7 +8,7 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { type RecoveryKeys, seal, unseal } from '../registerCopy/sealing.js';
 import { makeDirectory } from '../../../platform/src/directory.js';
 import type { BackupKey } from './encryption.js';
-import { findState, locateState, type Lock, lockForm, writeState } from './state.js';
+import { findState, isStateDamaged, type Lock, lockForm, writeState } from './state.js';
 
 /** A repository is lost with its lock, and therefore has it twice. */
 export const LOCK_FILES = ['lock', 'lock.spare'];
@@ -23,8 +22,7 @@ export function findBackupKey(dataDir: string): BackupKey {
 }
 
 /** Whether encryption was on, and its key can no longer be read. */
-export const isKeyDamaged = (dataDir: string): boolean =>
-  existsSync(locateState(dataDir, 'key')) && findState(dataDir, 'key') === undefined;
+export const isKeyDamaged = (dataDir: string): boolean => isStateDamaged(dataDir, 'key');
 
 /** Undefined unless encryption is on. */
 export function findClosedLock(dataDir: string): Lock | undefined {

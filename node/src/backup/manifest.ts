@@ -1,6 +1,7 @@
 // A manifest lists files by their chunks. Manifests and chunks are gzip files, and a chunk is named
 // for the SHA-256 of its content. Only chunks are encrypted.
 import { createHash } from 'node:crypto';
+import type { Stats } from 'node:fs';
 import { join, posix } from 'node:path';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
@@ -30,6 +31,8 @@ const manifest = z.object({
   sequence: z.int(),
   madeMs: z.int(),
   files: z.array(storedFile),
+  /** For a copy of the store: all its records were read, and are sound. */
+  isVerified: z.boolean().optional(),
 });
 export type Manifest = z.infer<typeof manifest>;
 
@@ -37,6 +40,9 @@ export interface Unlocked {
   readonly repository: string;
   readonly key?: BackupKey;
 }
+
+export const formatStamp = ({ size, mtimeMs }: Pick<Stats, 'size' | 'mtimeMs'>): string =>
+  `${size} ${mtimeMs}`;
 
 export const hashChunk = (bytes: Uint8Array): string =>
   createHash('sha256').update(bytes).digest('hex');

@@ -12,6 +12,8 @@ export interface PackedFile {
   readonly name: string;
   /** Bytes, the path of a file that may be large, or the beginning of an open file. */
   readonly from: Uint8Array | { readonly path: string } | OpenFile;
+  /** For bytes: the size and time of the file that has them. */
+  readonly stamp?: string;
 }
 
 interface OpenFile {

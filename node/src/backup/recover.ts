@@ -6,26 +6,30 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { decodeHeader } from '../../../core/src/header.js';
 import { readGenesisFile } from '../process/genesisFile.js';
 import { hasStore, withStore } from '../store/stopped.js';
+import { type Assembled, assembleStore, type Replayed } from './assemble.js';
+import { inspectStore } from './checkStore.js';
 import { DATA, GENESIS, isOfRegister, STORE } from './files.js';
 import type { Source } from './findSource.js';
 import { adoptKey, readLocks, requireKey, type Unlocking } from './lock.js';
 import { findNewestHeight } from './logFile.js';
-import { findChunk, findManifest, type Manifest, readFiles, type Unlocked } from './manifest.js';
+import {
+  findChunk,
+  findManifest,
+  type Manifest,
+  readFiles,
+  type StoredFile,
+  type Unlocked,
+} from './manifest.js';
 import type { TakeFile } from './pack.js';
 import { ERASURES, listNewestFirst, listRelated } from './related.js';
-import { type Replayed, replayLogs } from './replay.js';
-import { LATEST, listChains, listStoreCopies } from './repository.js';
+import { LATEST, listChains } from './repository.js';
 
-export interface Recovered extends Replayed {
+export interface Recovered extends Assembled {
   readonly form: Source['form'];
-  /** The highest block that the backup is known to have held. Above `height`, blocks are lost. */
-  readonly newestHeight: bigint;
   /** When the restored register was saved; undefined for a whole file. */
   readonly registerMs: number | undefined;
   /** The register is the last one that reached the backup. */
   readonly isRegisterNewest: boolean;
-  /** Parts of the repository that were skipped. */
-  readonly damaged: readonly string[];
 }
 
 /** The folder that is being restored. */
@@ -33,39 +37,18 @@ export interface Target extends Unlocking {
   readonly folder: string;
   /** Each call gives a writer for one more set of files. */
   readonly createTake: () => TakeFile;
+  readonly isRegisterSound?: ((folder: string) => boolean) | undefined;
 }
 
-type RecoveredChain = Replayed & Pick<Recovered, 'newestHeight' | 'damaged'>;
-
-const isDamage = (error: unknown): boolean =>
-  error instanceof ProtocolError && ['FILE_FORMAT', 'STORE_DAMAGED'].includes(error.code);
-
-/** Undefined if no copy of the store is whole. */
-async function recoverChain(from: Unlocked, target: Target) {
-  const { folder, createTake } = target;
+/** Undefined if no store can be made. */
+function recoverChain(backup: Unlocked, { folder }: Target): Promise<Assembled | undefined> {
   const genesis = readGenesisFile(join(folder, GENESIS));
-  const chains = await listChains(from.repository);
-  const damaged: string[] = [];
-  for (const chain of chains)
-    for (const { path } of await listStoreCopies(chain)) {
-      try {
-        const files = findManifest(path)?.files;
-        if (files === undefined) throw new ProtocolError('FILE_FORMAT', `${path} is damaged`);
-        await readFiles(from, files, createTake());
-        // A restored machine may have logged blocks before it had copied its store.
-        const logs = [...new Set([chain, chains[0] ?? chain])];
-        const replayed = await replayLogs(join(folder, DATA), genesis, logs);
-        let newestHeight = replayed.height;
-        for (const height of await Promise.all(logs.map(findNewestHeight)))
-          if (height > newestHeight) newestHeight = height;
-        return { ...replayed, newestHeight, damaged } satisfies RecoveredChain;
-      } catch (error) {
-        if (!isDamage(error)) throw error;
-        damaged.push(path);
-        rmSync(join(folder, STORE), { recursive: true, force: true });
-      }
-    }
-  return undefined;
+  return assembleStore({
+    genesis,
+    backup,
+    dataDir: join(folder, DATA),
+    target: join(folder, STORE),
+  });
 }
 
 function findWholeManifest(from: Unlocked, path: string): Manifest | undefined {
@@ -74,15 +57,37 @@ function findWholeManifest(from: Unlocked, path: string): Manifest | undefined {
   return manifest?.files.every(({ chunks }) => chunks.every(isWhole)) ? manifest : undefined;
 }
 
-/** The newest manifest of the node's files that is whole. */
-function selectNewest(from: Unlocked) {
-  const damaged: string[] = [];
+/** Lists the manifests of the node's files that are whole, newest first, and notes the others. */
+function* listWhole(from: Unlocked, damaged: string[]): Generator<readonly [string, Manifest]> {
   for (const path of listNewestFirst(from.repository)) {
     const manifest = findWholeManifest(from, path);
-    if (manifest !== undefined) return { manifest, damaged };
+    if (manifest === undefined) damaged.push(path);
+    else yield [path, manifest];
+  }
+}
+
+/** The newest list of erasures applies to an older register too. */
+const isFromPoint = ({ name }: StoredFile): boolean => isOfRegister(name) && name !== ERASURES;
+
+/** Unpacks the node's newest files, with the register of `point` or else the newest sound one. */
+async function unpackFiles(from: Unlocked, point: string | undefined, target: Target) {
+  const damaged: string[] = [];
+  let newest: Manifest | undefined;
+  for (const [path, manifest] of listWhole(from, damaged)) {
+    newest ??= manifest;
+    const wanted = point === undefined ? manifest : findWholeManifest(from, point);
+    if (wanted === undefined) break;
+    await readFiles(from, wanted.files.filter(isFromPoint), target.createTake());
+    if (target.isRegisterSound?.(target.folder) !== false) {
+      const others = newest.files.filter((file) => !isFromPoint(file));
+      await readFiles(from, others, target.createTake());
+      return { wanted, damaged, isNewest: wanted.sequence === newest.sequence };
+    }
+    if (point !== undefined) break;
+    rmSync(join(target.folder, 'register'), { recursive: true });
     damaged.push(path);
   }
-  throw refuseDamaged(from.repository);
+  throw refuseDamaged(point ?? from.repository);
 }
 
 const refuseDamaged = (path: string): ProtocolError =>
@@ -96,16 +101,8 @@ export async function recoverFromRepository(
   const { repository, form } = source;
   const locks = await readLocks(repository);
   const from = { repository, key: locks[0] && requireKey(repository, locks, target) };
-  const { manifest: newest, damaged } = selectNewest(from);
-  const wanted = source.form === 'point' ? findWholeManifest(from, source.file) : newest;
-  if (wanted === undefined) throw refuseDamaged(source.form === 'point' ? source.file : repository);
-  // The newest list of erasures applies to an older register too.
-  const isFromPoint = (name: string): boolean => isOfRegister(name) && name !== ERASURES;
-  const files = [
-    ...newest.files.filter(({ name }) => !isFromPoint(name)),
-    ...wanted.files.filter(({ name }) => isFromPoint(name)),
-  ];
-  await readFiles(from, files, target.createTake());
+  const point = source.form === 'point' ? source.file : undefined;
+  const { wanted, damaged, isNewest } = await unpackFiles(from, point, target);
   const chain = await recoverChain(from, target);
   if (chain === undefined) throw refuseDamaged(repository);
   // The source may be an old copy of the folder that the community goes on using.
@@ -114,7 +111,7 @@ export async function recoverFromRepository(
     ...best,
     form,
     registerMs: wanted.madeMs,
-    isRegisterNewest: best === chain && damaged.length === 0 && wanted.sequence === newest.sequence,
+    isRegisterNewest: best === chain && damaged.length === 0 && isNewest,
     damaged: [...damaged, ...best.damaged],
   };
 }
@@ -127,18 +124,31 @@ function readTip(dataDir: string): Promise<Replayed> {
   });
 }
 
+/** Earlier releases wrote a file without checking the store. Its blocks may still be sound. */
+async function rebuildIfDamaged(folder: string): Promise<Replayed> {
+  const [dataDir, store] = [join(folder, DATA), join(folder, STORE)];
+  const [genesis, target] = [readGenesisFile(join(folder, GENESIS)), `${store}.rebuilt`];
+  const isSound = (await inspectStore(dataDir, { genesis })) === undefined;
+  const found = isSound || (await assembleStore({ genesis, dataDir, target, hasOwnStore: true }));
+  if (typeof found !== 'object') return readTip(dataDir);
+  rmSync(store, { recursive: true });
+  renameSync(target, store);
+  return found;
+}
+
 /** Replaces the blocks of an unpacked file by newer ones, if a repository is at hand. */
 export async function completeFile(file: string, target: Target): Promise<Recovered> {
   const { folder } = target;
   const register = { form: 'file', registerMs: undefined, isRegisterNewest: false } as const;
+  if (target.isRegisterSound?.(folder) === false) throw refuseDamaged(file);
   const none = { height: 0n, blockTimeMs: undefined, replayed: 0, newestHeight: 0n, damaged: [] };
   if (!hasStore(join(folder, DATA))) return { ...register, ...none };
-  const own = await readTip(join(folder, DATA));
+  const own = await rebuildIfDamaged(folder);
   const chain = { ...none, ...own, newestHeight: own.height };
   return { ...register, ...(await takeNewerBlocks(chain, file, target)) };
 }
 
-async function takeNewerBlocks(own: RecoveredChain, source: string, target: Target) {
+async function takeNewerBlocks(own: Assembled, source: string, target: Target) {
   const { folder } = target;
   let best = own;
   // The genesis file belongs to the blocks, because a repair of the clock adds to it.

@@ -14,6 +14,7 @@ import { lchown, mkdir, open, readdir, readFile, rename, stat, statfs } from 'no
 import { basename, dirname, join } from 'node:path';
 import { ownerOf } from '../process/owner.js';
 import { imageIn } from '../image/file.js';
+import { recordDamage } from './damage.js';
 import type { BackupKey } from './encryption.js';
 import { adoptKey, findClosedLock, isKeyDamaged, LOCK_FILES, readLocks } from './lock.js';
 import { BackupError, type Claim, findState, writeState } from './state.js';
@@ -22,6 +23,7 @@ export const OWNER = 'owner';
 export const LATEST = 'latest';
 export const POINT = '.point';
 export const CHAIN = 'chain';
+const LOCK_SETTLED_MS = 60_000;
 const OWNER_HEAD = 'busbar backups 1 ';
 
 /** Of the node's own disk, backups leave this part free, and at most so many bytes. */
@@ -98,7 +100,7 @@ async function checkEncrypted(dataDir: string, { repository, isInside }: Claim):
   throw new BackupError(repository, { kind: 'unencrypted' });
 }
 
-async function takeRepository(dataDir: string, claim: Claim): Promise<void> {
+export async function takeRepository(dataDir: string, claim: Claim): Promise<void> {
   await checkEncrypted(dataDir, claim);
   await createFolder(locateChain(claim), dataDir);
   await writeSynced(join(claim.repository, OWNER), `${OWNER_HEAD}${claim.generation}\n`, dataDir);
@@ -134,8 +136,16 @@ export async function prepareWriting(dataDir: string, claim: Claim): Promise<Bac
   const own = findState(dataDir, 'key');
   if (own === undefined) return undefined;
   const text = JSON.stringify(own.lock);
-  if (locks.filter((lock) => JSON.stringify(lock) === text).length < LOCK_FILES.length)
+  const sound = locks.filter((lock) => JSON.stringify(lock) === text).length;
+  if (sound < LOCK_FILES.length) {
+    const names = await listNames(repository);
+    // Otherwise another thread may be between the two files.
+    const isSettled =
+      LOCK_FILES.every((name) => names.includes(name)) &&
+      Date.now() - own.lock.changedMs > LOCK_SETTLED_MS;
+    if (sound > 0 && isSettled) recordDamage(dataDir, 'backup', { repaired: 1 });
     for (const name of LOCK_FILES) await writeSynced(join(repository, name), text, dataDir);
+  }
   return Buffer.from(own.key, 'hex');
 }
 

@@ -10,12 +10,11 @@ import {
 } from '../../../platform/src/directory.js';
 import { giveTo, ownerOf } from '../process/owner.js';
 import { writeFailed } from '../../../platform/src/trouble.js';
-import type { RecoveryKeys } from '../registerCopy/sealing.js';
 import { decryptFile } from './encryptedFile.js';
 import { DATA, isOfNode, isOfRegister, isOfStore, OPTIONS, PASSWORD, SNAPSHOT } from './files.js';
 import { findSource } from './findSource.js';
 import { readPack, removeHalf, type TakeFile, writeWhole } from './pack.js';
-import { completeFile, type Recovered, recoverFromRepository } from './recover.js';
+import { completeFile, type Recovered, recoverFromRepository, type Target } from './recover.js';
 
 /** Of everything but snapshot, register and blocks: a genesis file may have thousands of homes. */
 const MAX_FILE_BYTES = 64 << 20;
@@ -32,6 +31,10 @@ export interface Restored<State> {
 /** Begins the node of a folder with a snapshot. */
 export type Begin<State> = (folder: string, snapshot: string) => Promise<State>;
 
+interface Backup extends Pick<Target, 'keys' | 'isRegisterSound'> {
+  readonly file: string;
+}
+
 const refuse = (why: string): ProtocolError => new ProtocolError('FILE_FORMAT', why);
 
 /**
@@ -40,13 +43,14 @@ const refuse = (why: string): ProtocolError => new ProtocolError('FILE_FORMAT', 
  * `begin` throws; NOT_ALLOWED for an encrypted backup without the keys of its recovery code.
  */
 export async function restoreBackup<State>(
-  backup: string | { readonly file: string; readonly keys: RecoveryKeys | undefined },
+  backup: string | Backup,
   dir: string,
   begin: Begin<State>,
   /** Runs on the unpacked folder, before it gets its name. */
   finish?: (folder: string, recovered: Recovered) => void | Promise<void>,
 ): Promise<Restored<State>> {
-  const { file, keys } = typeof backup === 'string' ? { file: backup, keys: undefined } : backup;
+  const { file, keys, isRegisterSound }: Backup =
+    typeof backup === 'string' ? { file: backup } : backup;
   const to = resolve(dir);
   if (existsSync(to) && readdirSync(to).length > 0)
     throw new ProtocolError(
@@ -63,6 +67,7 @@ export async function restoreBackup<State>(
       folder: beside,
       dataDir: join(beside, DATA),
       keys,
+      isRegisterSound,
       createTake: () => createTake(beside),
     };
     const has = (name: string): boolean => existsSync(join(beside, name));

@@ -3,6 +3,9 @@ import { existsSync, statSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { keyFileOf, loadOptions } from '../config.js';
 import { readKeyFile } from '../../../platform/src/keyfile.js';
+import { withWayOut } from '../../../platform/src/trouble.js';
+import { readOwnGenesis } from '../process/genesisFile.js';
+import { recordDamage } from './damage.js';
 import { encryptFile } from './encryptedFile.js';
 import { filesOfNode, PASSWORD, SNAPSHOT } from './files.js';
 import { isKeyDamaged } from './lock.js';
@@ -51,7 +54,20 @@ export function gatherNodeFiles(config: string, password: string | undefined): P
   ];
 }
 
-/** Names of what is in it. Throws CONFIG, KEY_FILE, STORE_WRITE. */
+/** The new file may replace the last sound one. Throws STORE_DAMAGED. */
+async function checkBlocks(config: string, blocks: readonly PackedFile[]): Promise<void> {
+  const options = loadOptions(config);
+  const { inspectStoreFiles } = await import('./checkStore.js');
+  const genesis = readOwnGenesis(options);
+  const damage = await inspectStoreFiles(options.dataDir, blocks, { genesis });
+  if (damage === undefined) return;
+  recordDamage(options.dataDir, 'store', { remaining: [damage] });
+  throw withWayOut(new ProtocolError('STORE_DAMAGED', damage), options.dataDir, {
+    hasBackup: true,
+  });
+}
+
+/** Names of what is in it. Throws CONFIG, KEY_FILE, STORE_WRITE, STORE_DAMAGED. */
 export async function saveBackup(
   file: string,
   { config, password, snapshot, register = [], hasBlocks }: BackupParts,
@@ -68,6 +84,7 @@ export async function saveBackup(
     ...(snapshot === undefined ? [] : [{ name: SNAPSHOT, from: { path: snapshot } }]),
   ];
   const save = async (blocks: readonly PackedFile[]): Promise<readonly string[]> => {
+    if (blocks.length > 0) await checkBlocks(config, blocks);
     const all = [...files, ...blocks];
     await writePack(file, all, (archive) => encryptFile(archive, dataDir));
     return all.map(({ name }) => name);

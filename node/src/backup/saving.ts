@@ -3,22 +3,28 @@
 // name them, and deletes last, so a crash leaves at most chunks that nothing needs.
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
+import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { STORE_DIR } from '../store/storeDir.js';
 import { Chunks } from './chunks.js';
+import { copyAndVerify } from './copyStore.js';
+import { findStoreDamage, recordDamage } from './damage.js';
 import type { BackupKey } from './encryption.js';
 import { listPointPaths } from './findSource.js';
 import { findNewestHeight, trimLog } from './logFile.js';
-import { findManifest, type Manifest, writeManifest } from './manifest.js';
+import { findManifest, type Manifest, type Unlocked, writeManifest } from './manifest.js';
 import type { PackedFile } from './pack.js';
 import { PART } from './replaceShared.js';
 import {
   checkOwnership,
+  findOwner,
   LATEST,
   listChains,
   listStoreCopies,
   locateChain,
   measureSpace,
   prepareWriting,
+  takeRepository,
 } from './repository.js';
 import { BackupError, type Claim, findState } from './state.js';
 import { useStoreFiles } from './store.js';
@@ -33,6 +39,8 @@ export interface SavingOptions {
   readonly lastSequence: number;
   readonly madeMs: number;
   readonly onChunk?: (() => void) | undefined;
+  /** Called before a long step that reports no progress, and does not touch the backup's disk. */
+  readonly onSilence?: (() => void) | undefined;
 }
 
 export function measureFolder(folder: string): number {
@@ -44,8 +52,20 @@ export function measureFolder(folder: string): number {
   }, 0);
 }
 
+/** A machine makes its generation's folder before it takes over, so any other owner is damage. */
+async function repairOwner(dataDir: string, claim: Claim): Promise<void> {
+  const { repository, generation, isTaken } = claim;
+  const owner = await findOwner(repository);
+  if (!isTaken || owner === undefined || owner === generation) return;
+  if ((await listChains(repository)).some((chain) => basename(chain) === owner)) return;
+  if (findManifest(join(repository, LATEST))?.generation !== generation) return;
+  await takeRepository(dataDir, claim);
+  recordDamage(dataDir, 'backup', { repaired: 1 });
+}
+
 export class Saving {
   readonly chunks: Chunks;
+  readonly from: Unlocked;
   readonly isOnSameDisk: boolean;
   /** As it was before this save. */
   readonly latest: Manifest | undefined;
@@ -63,6 +83,7 @@ export class Saving {
     const { claim, onChunk } = options;
     this.#options = options;
     this.#repository = claim.repository;
+    this.from = { repository: claim.repository, key };
     this.#chain = locateChain(claim);
     this.isOnSameDisk = space.isOnSameDisk;
     this.chunks = new Chunks(claim.repository, { spareBytes: space.spareBytes, key, onChunk });
@@ -73,6 +94,7 @@ export class Saving {
   /** All methods throw BACKUP_FAILING, and what the disk says. */
   static async begin(options: SavingOptions): Promise<Saving> {
     const { dataDir, claim, lastSequence } = options;
+    await repairOwner(dataDir, claim);
     const key = await prepareWriting(dataDir, claim);
     const saving = new Saving(options, await measureSpace(dataDir, claim.repository), key);
     const { latest } = saving;
@@ -101,31 +123,73 @@ export class Saving {
     writeManifest(path, manifest);
   }
 
-  /** Afterwards the backup holds every block that the store had when this began. */
-  async copyStore(): Promise<void> {
+  /** The newest copy of the store that was verified, or else the oldest. */
+  async #findAnchor() {
+    const copies = (await listStoreCopies(this.#chain)).map((copy) => ({
+      ...copy,
+      manifest: findManifest(copy.path),
+    }));
+    return copies.find(({ manifest }) => manifest?.isVerified) ?? copies.at(-1);
+  }
+
+  async #storeCopy(height: bigint, genesis: Genesis | undefined): Promise<Manifest> {
+    const { dataDir, onChunk, onSilence } = this.#options;
+    if (genesis === undefined) {
+      const [newest] = await listStoreCopies(this.#chain);
+      const earlier = newest && findManifest(newest.path);
+      return useStoreFiles(dataDir, async (files) => this.storeFiles(files, earlier));
+    }
+    const anchor = (await this.#findAnchor())?.manifest;
+    const sound = anchor?.isVerified ? anchor : undefined;
+    return copyAndVerify({
+      dataDir,
+      genesis,
+      height,
+      sound,
+      from: this.from,
+      store: (files) => this.storeFiles(files, sound),
+      onStep: (isSilent) => (isSilent ? onSilence?.() : onChunk?.()),
+    });
+  }
+
+  /**
+   * Afterwards the backup holds every block that the store had when this began. With `genesis`, it
+   * verifies the new copy, which only then can replace the last sound one.
+   */
+  async copyStore(genesis?: Genesis): Promise<void> {
     const { dataDir } = this.#options;
     const found = findState(dataDir, 'log');
     const log = found?.name === basename(this.#repository) ? found : undefined;
-    if (log?.isStoreDamaged && log.problem === undefined && (await this.hasStore())) return;
-    const [newest] = await listStoreCopies(this.#chain);
-    const earlier = newest && findManifest(newest.path);
-    const manifest = await useStoreFiles(dataDir, async (files) => this.storeFiles(files, earlier));
+    const hadCopy = await this.hasStore();
+    // While the log has all blocks, a damaged store has nothing to add.
+    const isNeedless = (): boolean =>
+      hadCopy && log !== undefined && !log.problem && findStoreDamage(dataDir) !== undefined;
+    if (genesis === undefined && isNeedless()) return;
+    const noted = BigInt(log?.height ?? 0);
+    const manifest = await this.#storeCopy(noted, genesis).catch((error: unknown) => {
+      if (!(error instanceof ProtocolError) || error.code !== 'STORE_DAMAGED') throw error;
+      recordDamage(dataDir, 'store', { remaining: [error.message] });
+      if (!isNeedless()) throw error;
+    });
+    if (!manifest || (!manifest.isVerified && isNeedless())) return;
     // The store was deleted, so that the node fetches its blocks again.
-    if (manifest.files.length === 0 && newest !== undefined) return;
-    const height = BigInt(manifest.files.length === 0 ? 0 : (log?.height ?? 0));
+    if (manifest.files.length === 0 && (await listStoreCopies(this.#chain)).length > 0) return;
+    const height = manifest.files.length === 0 ? 0n : noted;
     await this.commit(join(this.#chain, `${this.sequence}-${height}.copy`), manifest);
     await this.keepCopies(2);
+    if (!manifest.isVerified) return;
     // The run of an earlier machine is needless once this one has passed it.
     for (const chain of await listChains(this.#repository))
       if (chain !== this.#chain && (await findNewestHeight(chain)) <= height)
         rmSync(chain, { recursive: true, force: true });
   }
 
-  /** Keeps so many copies of the store, and the log since the oldest. */
+  /** Keeps so many copies of the store, the last sound one, and the log since the oldest. */
   async keepCopies(count: number): Promise<void> {
-    const copies = await listStoreCopies(this.#chain);
-    for (const { path } of copies.slice(count)) rmSync(path, { force: true });
-    const oldest = copies.slice(0, count).at(-1);
+    const [copies, anchor] = [await listStoreCopies(this.#chain), await this.#findAnchor()];
+    const kept = copies.filter(({ path }, i) => i < count || path === anchor?.path);
+    for (const copy of copies) if (!kept.includes(copy)) rmSync(copy.path, { force: true });
+    const oldest = kept.at(-1);
     if (oldest !== undefined) await trimLog(this.#chain, oldest.height);
   }
 

@@ -1,8 +1,9 @@
 // What a machine knows about its continuous backups. These files lie in the data directory, so that
 // health checks never touch the backup disk, which may hang.
 import { randomBytes } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { isInContainer } from '../../../platform/src/container.js';
@@ -46,7 +47,6 @@ const log = z.object({
   height: z.string().regex(/^\d+$/),
   /** The block log is of no use until the store has been copied. */
   needsCopy: z.boolean(),
-  isStoreDamaged: z.boolean(),
   problem: problem.optional(),
 });
 
@@ -61,8 +61,6 @@ const saved = z.object({
   bytes: z.number(),
   isOnSameDisk: z.boolean(),
   checkedMs: z.number(),
-  /** What the last check found and repaired. */
-  damage: z.object({ files: z.number(), lostPoints: z.number() }).optional(),
 });
 export type SavedState = z.infer<typeof saved>;
 
@@ -84,7 +82,7 @@ export type Lock = z.infer<typeof lockForm>;
 const key = z.object({ key: hex.length(64), lock: lockForm });
 
 const FORMS = { key, claim, log, saved, problem };
-type States = { readonly [Name in keyof typeof FORMS]: z.infer<(typeof FORMS)[Name]> };
+export type States = { readonly [Name in keyof typeof FORMS]: z.infer<(typeof FORMS)[Name]> };
 
 export const locateState = (dataDir: string, name: keyof States): string =>
   join(dataDir, `backup-${name}.json`);
@@ -95,11 +93,20 @@ export function findState<Name extends keyof States>(
   name: Name,
 ): States[Name] | undefined {
   try {
-    return FORMS[name].parse(JSON.parse(readTextFile(locateState(dataDir, name)))) as States[Name];
+    const { checksum, ...state } = JSON.parse(readTextFile(locateState(dataDir, name)));
+    // Releases up to 0.10.0 wrote no checksum.
+    if (checksum !== undefined && checksum !== crc32(JSON.stringify(state))) return undefined;
+    return FORMS[name].parse(state) as States[Name];
   } catch {
     return undefined;
   }
 }
+
+export const isStateDamaged = (dataDir: string, name: keyof States): boolean =>
+  existsSync(locateState(dataDir, name)) && findState(dataDir, name) === undefined;
+
+export const formatState = (state: object): string =>
+  JSON.stringify({ ...state, checksum: crc32(JSON.stringify(state)) });
 
 /** Throws what the disk says. The log's state changes with each block, and is not synced. */
 export function writeState<Name extends keyof States>(
@@ -109,7 +116,7 @@ export function writeState<Name extends keyof States>(
 ): void {
   const path = locateState(dataDir, name);
   if (state === undefined) rmSync(path, { force: true });
-  else replaceShared(path, JSON.stringify(state), { isSynced: name !== 'log' });
+  else replaceShared(path, formatState(state), { isSynced: name !== 'log' });
 }
 
 export const createGeneration = (): string => randomBytes(8).toString('hex');
@@ -140,10 +147,10 @@ export function noteProblem(dataDir: string, found: BackupProblem | undefined): 
 export const findBackupProblem = (dataDir: string): BackupProblem | undefined =>
   findState(dataDir, 'log')?.problem ?? findState(dataDir, 'problem');
 
-/** A save has failed, or the disk is away: the one that comes back may be an older one. */
+/** A save has failed, the disk that comes back may be an older one, or its owner is damaged. */
 export const needsRetry = (dataDir: string): boolean =>
   findState(dataDir, 'problem') !== undefined ||
-  findState(dataDir, 'log')?.problem?.kind === 'missing';
+  ['missing', 'taken'].includes(findState(dataDir, 'log')?.problem?.kind ?? '');
 
 const OTHER_DISK = 'choose a folder in the console under Settings, Backups';
 const RESTORE = 'restore the backup (docs/operators/backup.md#a-damaged-store)';

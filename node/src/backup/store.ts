@@ -1,10 +1,21 @@
 // The files of a store, also while its node runs: what they would be after a crash at one moment.
 // LevelDB never changes a table, only appends to logs and the manifest, and deletes a file only
 // after a change of the manifest. So files that were opened under one manifest belong together.
-import { closeSync, existsSync, fstatSync, openSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  linkSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { assert } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { STORE } from './files.js';
 import type { PackedFile } from './pack.js';
 
@@ -44,7 +55,16 @@ function openFiles(folder: string, descriptors: number[]): readonly PackedFile[]
   }
 }
 
-/** Calls `save` with the files, or with none before the node's first start. Throws NOT_READY. */
+/** LevelDB deletes a manifest only after CURRENT has named the next one. */
+function checkCurrent(folder: string): void {
+  const path = join(folder, 'CURRENT');
+  const name = existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+  if (name === undefined || existsSync(join(folder, name.trim()))) return;
+  if (name === readFileSync(path, 'utf8'))
+    throw new ProtocolError('STORE_DAMAGED', `${path} names a file that does not exist`);
+}
+
+/** Calls `save` with the files; none before the first start. Throws NOT_READY, STORE_DAMAGED. */
 export async function useStoreFiles<Result>(
   dataDir: string,
   save: (files: readonly PackedFile[]) => Promise<Result>,
@@ -59,7 +79,24 @@ export async function useStoreFiles<Result>(
     } finally {
       for (const descriptor of descriptors) closeSync(descriptor);
     }
+    checkCurrent(folder);
     await setTimeout(AGAIN_MS);
   }
   throw new ProtocolError('NOT_READY', `${folder} keeps changing its files: try again later`);
+}
+
+/** Gives one of those files a second name, which takes no space where the disk has hard links. */
+export function linkStoreFile(
+  dataDir: string,
+  { name, from }: PackedFile,
+  locate: (name: string, size: number) => string,
+): void {
+  assert(!('path' in from), "a store's files are open");
+  const target = locate(basename(name), 'size' in from ? from.size : from.length);
+  try {
+    if ('size' in from) return linkSync(join(dataDir, 'store', basename(name)), target);
+  } catch {
+    // A compaction may just have deleted the file, but it is still open.
+  }
+  writeFileSync(target, 'size' in from ? readBoundedFile(from.descriptor) : from, { flush: true });
 }

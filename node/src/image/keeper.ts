@@ -1,11 +1,8 @@
-// When a running node makes an image of its state (decision 0039). And what a start from an image
-// has left out is done here, beside the blocks: every stored leaf is compared with the state
-// (reliability D17).
+// When a running node makes an image of its state (decision 0039).
 import { statfsSync } from 'node:fs';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { StateAt } from '../../../state/src/transition.js';
 import type { Log, NodeClock } from '../ports.js';
-import { compareLeaves } from './compare.js';
 import { dropImage, type ImagePlace, saveImage } from './image.js';
 
 /** A smaller tree, of some 100,000 leaves, is made of them in a few seconds. */
@@ -20,7 +17,6 @@ export interface KeeperNeeds extends ImagePlace {
   readonly executor: { readonly at: StateAt };
   readonly clock: Pick<NodeClock, 'monotonicMs'>;
   readonly log: Pick<Log, 'warn'>;
-  readonly onDamage: (error: ProtocolError) => void;
 }
 
 export class ImageKeeper {
@@ -36,15 +32,7 @@ export class ImageKeeper {
     this.#leastBytes = leastBytes;
   }
 
-  /** Before the first block is stored. */
-  start(): void {
-    const { store, executor } = this.#needs;
-    const isFromImage = store.changes.count !== undefined;
-    if (isFromImage) this.#run(compareLeaves(store, executor.at, this.#stopping.signal));
-    else this.final();
-  }
-
-  /** After each block. */
+  /** At the start, and after each block. */
   final(): void {
     const { store, executor, clock } = this.#needs;
     const [{ count }, bytes] = [store.changes, executor.at.tree?.size ?? 0];
@@ -69,19 +57,15 @@ export class ImageKeeper {
       });
   }
 
-  /** Without an image the next start reads all leaves, and refuses damaged ones. */
   async #giveUp(error: Error): Promise<void> {
     if (error.name === 'AbortError') return;
-    const { log, onDamage } = this.#needs;
+    const { log } = this.#needs;
     const warn = ({ message }: Error) =>
       log.warn(
         { error: message },
         'could not save a state checkpoint: the next start will be slower',
       );
-    if (error instanceof ProtocolError && error.code === 'STORE_DAMAGED') {
-      this.#notBeforeMs = Number.POSITIVE_INFINITY;
-      onDamage(error);
-    } else warn(error);
+    warn(error);
     await dropImage(this.#needs).catch(warn);
   }
 

@@ -2,20 +2,18 @@
 // cannot compute again (consensus 5.4b). Before a block that is dated well after its parent, such a
 // node therefore keeps hard links to its store's files. LevelDB only appends to a file, so each
 // link has the length of that moment in its name.
-import { existsSync, linkSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { BlockStore } from '../store/store.js';
 import type { Executor } from '../engine/executor.js';
 import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import type { Log } from '../ports.js';
-import type { PackedFile } from '../backup/pack.js';
 import { STORE_DIR } from '../store/storeDir.js';
-import { assert } from '../../../core/src/assert.js';
 import { findExpiry, readRetention } from '../../../state/src/retention/expiry.js';
 import { hasRetention } from '../ownRetention.js';
 import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import { timeOf } from '../store/prune.js';
-import { useStoreFiles } from '../backup/store.js';
+import { linkStoreFile, useStoreFiles } from '../backup/store.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 
 /** A chain that is ahead by less catches up with its date soon enough. */
@@ -46,22 +44,6 @@ export function listJumpCopies(dataDir: string): readonly bigint[] {
     .sort((a, b) => Number(a - b));
 }
 
-function linkFile(dataDir: string, { name, from }: PackedFile): void {
-  const target = join(locate(dataDir, 'part'), basename(name));
-  if (from instanceof Uint8Array) {
-    writeFileSync(`${target}@${from.length}`, from, { flush: true });
-    return;
-  }
-  assert(typeof from === 'object' && 'descriptor' in from, "a store's files are open");
-  try {
-    linkSync(join(dataDir, STORE_DIR, basename(name)), `${target}@${from.size}`);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-    // A compaction has just deleted the file, but it is still open.
-    writeFileSync(`${target}@${from.size}`, readBoundedFile(from.descriptor), { flush: true });
-  }
-}
-
 async function keepCopy({ dataDir, store, log }: JumpCopyNeeds, height: bigint): Promise<void> {
   await store.flush();
   const part = locate(dataDir, 'part');
@@ -69,7 +51,8 @@ async function keepCopy({ dataDir, store, log }: JumpCopyNeeds, height: bigint):
     for (const old of [part, locate(dataDir, height)]) remove(old);
     makeDirectory(part);
     await useStoreFiles(dataDir, async (files) => {
-      for (const file of files) linkFile(dataDir, file);
+      for (const file of files)
+        linkStoreFile(dataDir, file, (name, size) => join(part, `${name}@${size}`));
     });
     syncDirectory(part);
     renameSync(part, locate(dataDir, height));

@@ -2,6 +2,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { DAY_MS } from '../store/prune.js';
+import { dropReplacedStore } from './damagedStore.js';
 import { type JumpCopyNeeds, dropJumpCopies } from './jumpCopies.js';
 import { SnapshotReader } from '../snapshot/read.js';
 import { hasRetention } from '../ownRetention.js';
@@ -45,6 +46,7 @@ export function createLeftoverSweep(needs: JumpCopyNeeds): () => void {
     nextMs = executor.at.parent.timeMs + LOOK_EVERY_MS;
     try {
       dropJumpCopies(needs);
+      dropReplacedStore(needs.dataDir);
       if (hasRetention(executor) && store.retention.findFirst('bills') > 0n) dropLeftovers(needs);
     } catch (error) {
       log.warn({ error: (error as Error).message }, 'could not delete an old copy of the store');

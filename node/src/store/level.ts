@@ -133,6 +133,8 @@ export async function openLevel(path: string, slice = Number.POSITIVE_INFINITY):
         await writeBatch(db, writes, { sync: sync && needsSync(path), slice });
         if (sync) names.sync();
       } catch (cause) {
+        // After a compaction has met a damaged table, LevelDB refuses every write.
+        if ((cause as { code?: string }).code === 'LEVEL_CORRUPTION') throw readError(path, cause);
         throw writeFailed(path, cause);
       }
     },

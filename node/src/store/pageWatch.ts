@@ -10,7 +10,7 @@ export interface PageWatchNeeds {
   readonly store: Pick<BlockStore, 'sheets'>;
   readonly executor: { readonly at: StateAt };
   readonly timers: Timers;
-  /** The first damage ends the watch. */
+  /** Damage ends the round. */
   readonly onDamage: (error: Error) => void;
 }
 
@@ -28,6 +28,7 @@ export function startPageWatch({ store, executor, timers, onDamage }: PageWatchN
         else cancel = timers.after(computePauseMs(pages), checkNext);
       } catch (cause) {
         onDamage(cause as Error);
+        startRound();
       }
     };
     cancel = timers.after(computePauseMs(pages), checkNext);

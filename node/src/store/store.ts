@@ -25,6 +25,7 @@ import {
   PART_NAMES,
 } from './parts.js';
 import { type Refusal, Refusals } from './refusals.js';
+import { Records } from './records.js';
 import { Retention } from './retention.js';
 import { Settling } from './settling.js';
 import { SheetStore } from './sheets.js';
@@ -86,6 +87,7 @@ export class BlockStore {
   readonly refusals: Refusals;
   readonly lastTotals: LastTotals;
   readonly scrubber: Scrubber;
+  readonly records: Records;
   /** Told the key of each leaf that a block is about to write. */
   readonly beforeLeafWrite = new Set<(key: Uint8Array) => void>();
   readonly #kv: DeferringKv;
@@ -112,21 +114,23 @@ export class BlockStore {
     this.#tip = readTip(kv);
     if (this.#tip === undefined) this.#settling = new Settling(kv);
     this.#bodiesFrom = this.#get(SPACE.pruned)?.height ?? 0n;
-    this.archive = new Archive(kv, (...batch) => this.#write(...batch));
-    this.changes = new Changes(kv, (...batch) => this.#write(...batch));
-    this.refusals = new Refusals(kv, (...batch) => this.#write(...batch));
-    this.lastTotals = new LastTotals(kv, (...batch) => this.#write(...batch));
-    this.scrubber = new Scrubber(kv, (...batch) => this.#write(...batch));
+    const write: WriteInTurn = (...batch) => this.#write(...batch);
+    this.archive = new Archive(kv, write);
+    this.changes = new Changes(kv, write);
+    this.refusals = new Refusals(kv, write);
+    this.lastTotals = new LastTotals(kv, write);
+    this.records = new Records(kv, write);
+    this.scrubber = new Scrubber(kv, write);
     this.sheets = new SheetStore(kv, onFatal);
     this.retention = new Retention(kv, this.archive);
-    this.bills = new BillRecords(kv, (...batch) => this.#write(...batch), this.retention);
+    this.bills = new BillRecords(kv, write, this.retention);
     this.#txIndex = new TxIndex(kv, this.#tip?.height ?? 0n);
     this.#compacted = { pruned: this.#bodiesFrom, archived: this.archive.end };
     this.earlier = new EarlierBlocks({
       kv,
       store: this,
       txIndex: this.#txIndex,
-      write: (...batch) => this.#write(...batch),
+      write,
       lowerBase: (bodiesFrom) => {
         this.#tip &&= { ...this.#tip, base: 1n };
         this.#bodiesFrom = bodiesFrom;
@@ -306,10 +310,7 @@ export class BlockStore {
       const pages = this.states(some);
       return { tip, pages: after(await pages.next(), pages) };
     });
-    this.#writes = begun.then(
-      () => undefined,
-      () => undefined,
-    );
+    this.#writes = Promise.allSettled([begun]).then(() => undefined);
     return begun;
   }
 

@@ -1,7 +1,8 @@
 // Goes through all blocks again and again while the node runs, from the newest down: bits rot in
-// files that no start reads (decision 0024). What it finds is told once and stays in `damage`. The
-// state is in memory, and what votes need of the chain: a node with an old block damaged goes on.
+// files that no start reads (decision 0024). What it finds is told once and stays in `damage` until
+// it is repaired. What votes need is in memory: a node with an old block damaged goes on.
 import { ProtocolError } from '../../../core/src/errors.js';
+import { findStoreDamage, recordDamage } from '../backup/damage.js';
 import type { Log, Timers } from '../ports.js';
 import { type StoreRole, withWayOut } from '../../../platform/src/trouble.js';
 import { descend, type LinksOf } from './check.js';
@@ -21,16 +22,18 @@ export interface StoreWatchNeeds {
   readonly store: BlockStore;
   readonly linksOf: LinksOf;
   readonly timers: Timers;
-  readonly log: Pick<Log, 'error'>;
+  readonly log: Pick<Log, 'error' | 'warn'>;
   readonly dataDir: string;
   readonly findRole?: () => StoreRole;
+  /** A start can then rebuild the store from it. */
+  readonly hasBackup?: boolean;
 }
 
 export class StoreWatch {
   readonly #needs: StoreWatchNeeds;
   #blocks: Iterator<bigint> | undefined;
   #cancel: (() => void) | undefined;
-  /** What was found; it ends the watch. */
+  #isRecorded = false;
   damage: ProtocolError | undefined;
 
   constructor(needs: StoreWatchNeeds) {
@@ -40,7 +43,7 @@ export class StoreWatch {
   start(): void {
     this.#cancel = this.#needs.timers.after(this.#pauseMs(), () => {
       this.#look();
-      if (this.damage === undefined) this.start();
+      this.start();
     });
   }
 
@@ -60,15 +63,39 @@ export class StoreWatch {
     try {
       if (this.#blocks.next().done) this.#blocks = undefined;
     } catch (cause) {
+      this.#blocks = undefined;
       this.found(cause, 'an old block is damaged');
     }
   }
 
   /** Also for what others find. */
   found(cause: unknown, message: string): void {
-    const error = withWayOut(cause, this.#needs.dataDir, this.#needs.findRole?.());
-    if (!(error instanceof ProtocolError)) throw error;
-    this.damage = error;
-    this.#needs.log.error({ code: error.code, error: error.message }, message);
+    if (!(cause instanceof ProtocolError)) throw cause;
+    if (this.damage !== undefined) return;
+    const { dataDir, findRole, hasBackup, log } = this.#needs;
+    this.damage = withWayOut(cause, dataDir, { role: findRole?.(), hasBackup }) as ProtocolError;
+    this.#isRecorded =
+      cause.code === 'STORE_DAMAGED' &&
+      recordDamage(dataDir, 'store', { remaining: [cause.message] });
+    log.error({ code: cause.code, error: this.damage.message }, message);
+  }
+
+  /** Any other damage is found again. */
+  noteRepaired(leaves: number): void {
+    this.damage = undefined;
+    recordDamage(this.#needs.dataDir, 'store', { repaired: leaves, remaining: [] });
+    this.#needs.log.warn(
+      { leaves },
+      'the stored state was damaged and is repaired: check the disk',
+    );
+  }
+
+  /** Takes over what the backup's check has found or repaired. Returns whether damage is new. */
+  follow(): boolean {
+    const noted = findStoreDamage(this.#needs.dataDir);
+    if (noted === undefined && this.#isRecorded) this.damage = undefined;
+    if (noted === undefined || this.damage !== undefined) return false;
+    this.found(new ProtocolError('STORE_DAMAGED', noted), 'the store is damaged');
+    return true;
   }
 }

@@ -1,11 +1,14 @@
 // What a node's backups take of its own disk, and what is wrong with them. The disk of continuous
 // backups is never touched here, because it may hang.
+import { formatEnglish } from '../../../messages/src/explainedError.js';
+import { type Damage, listDamage } from '../../../node/src/backup/damage.js';
 import {
   describeBackupProblem,
   findBackupProblem,
   findState,
 } from '../../../node/src/backup/state.js';
 import type { NodeOptions } from '../../../node/src/config.js';
+import { explainDamage } from './damage.js';
 import { type Finding, warning } from './finding.js';
 
 /** Backups stay below twice the store. */
@@ -19,23 +22,22 @@ export function computeBackupRatio({ console: site, dataDir }: NodeOptions): num
 
 const NEXT = 'see docs/operators/backup.md';
 
+function listDamageFindings(damage: Damage, isRunning: boolean): Finding[] {
+  // A running node reports its damaged store itself.
+  const shown = isRunning && damage.subject === 'store' ? { ...damage, remaining: [] } : damage;
+  return explainDamage(shown).map((why) => warning('disk', formatEnglish(why), NEXT));
+}
+
 /** A running node reports a present problem itself. */
 export function listBackupFindings(options: NodeOptions, isRunning: boolean): readonly Finding[] {
   const { dataDir } = options;
   const claim = findState(dataDir, 'claim');
-  if (claim === undefined) return [];
-  const found: Finding[] = [];
+  const found = listDamage(dataDir).flatMap((damage) => listDamageFindings(damage, isRunning));
+  if (claim === undefined) return found;
   const problem = isRunning ? undefined : findBackupProblem(dataDir);
   if (problem !== undefined) {
     const what = `at the last attempt, ${describeBackupProblem(claim.repository, problem)}`;
     found.push(warning('disk', what, NEXT));
-  }
-  const damage = findState(dataDir, 'saved')?.damage;
-  if (damage !== undefined) {
-    const what =
-      `the last check of the backup found ${damage.files} damaged files and wrote the current ` +
-      `backup again; ${damage.lostPoints} restore points are lost`;
-    found.push(warning('disk', what, 'replace the backup disk if this happens again'));
   }
   return found;
 }

@@ -35,6 +35,7 @@ const FAILING_MS = HOUR_MS;
 
 /** The kinds of attention that cannot wait until the treasurer next opens the console. */
 const MATTERS = [
+  ...(['damage', 'repaired'] as const),
   ...(['backupFailing', 'oldBackup', 'backupDamage', 'returned', 'endedMandates'] as const),
   ...(['bankFiles', 'notices', 'mails', 'toIssue', 'inbox', 'silent', 'silentPoints'] as const),
   ...(['edaRequests', 'edaPoints', 'edaRevoked', 'tasks'] as const),

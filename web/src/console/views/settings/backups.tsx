@@ -18,7 +18,7 @@ function describeLast([last]: List['backups']): string {
   return words().lastBackup({ age: formatAge(last.ageMs), time: formatTime(last.madeMs) });
 }
 
-function State({ backups, continuous, folder, isOnSameDisk }: List): JSX.Element {
+function State({ backups, continuous, findings, folder, isOnSameDisk }: List): JSX.Element {
   return (
     <>
       {continuous.problem && (
@@ -39,7 +39,13 @@ function State({ backups, continuous, folder, isOnSameDisk }: List): JSX.Element
           })}
         </p>
       )}
-      {continuous.damage && <p class="note small">{words().backupDamage(continuous.damage)}</p>}
+      {findings.flatMap(({ subject, foundMs, why }) =>
+        why.map((text) => (
+          <p key={`${subject} ${text.reason}`} class="note small">
+            {formatTime(foundMs)}: <Explained text={text} />
+          </p>
+        )),
+      )}
       {isOnSameDisk && <p class="note small">{words().sameDisk}</p>}
     </>
   );

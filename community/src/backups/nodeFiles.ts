@@ -1,0 +1,29 @@
+// Repairs the small files of a community from its backup: options, keys, tokens and the lists
+// beside the register. It finds the backup without them, because any may be the damaged one.
+import { join } from 'node:path';
+import { recordDamage } from '../../../node/src/backup/damage.js';
+import { DATA } from '../../../node/src/backup/files.js';
+import { findBackupKey } from '../../../node/src/backup/lock.js';
+import { findManifest } from '../../../node/src/backup/manifest.js';
+import { mendFiles } from '../../../node/src/backup/mend.js';
+import { LATEST } from '../../../node/src/backup/repository.js';
+import { classifyFailure, findBackupProblem, findState } from '../../../node/src/backup/state.js';
+
+/** These have checks of their own. */
+const LARGE = /^register\/(sources\/|register\.db)/;
+
+export function mendNodeFiles(dir: string): void {
+  const dataDir = join(dir, DATA);
+  const claim = findState(dataDir, 'claim');
+  if (claim?.isTaken !== true || findBackupProblem(dataDir)?.kind === 'hanging') return;
+  const from = { repository: claim.repository, key: findBackupKey(dataDir) };
+  try {
+    const latest = findManifest(join(claim.repository, LATEST));
+    if (latest?.generation !== claim.generation) return;
+    const files = latest.files.filter(({ name }) => !LARGE.test(name));
+    recordDamage(dataDir, 'files', mendFiles(files, { from, locate: (name) => join(dir, name) }));
+  } catch (error) {
+    // The save that follows reports what is wrong with the backup's disk.
+    if (classifyFailure(error) === undefined) throw error;
+  }
+}
