@@ -17,6 +17,7 @@ import {
 } from '../../../formats/src/bank/mapping.js';
 import type { BankExport } from '../../../formats/src/bank/openExport.js';
 import { findNamedColumn } from '../../../formats/src/bank/table.js';
+import { listUnreadAmounts } from '../../../formats/src/bank/unreadAmounts.js';
 import { printDiagnostic } from '../../../platform/src/print.js';
 
 export interface StatementOptions extends Pick<MappingDraft, 'dateOrder' | 'decimalMark'> {
@@ -119,6 +120,9 @@ export function readStatement(
     first.table && (adjustMapping(first.table, options) ?? (isUnknown ? {} : undefined));
   const opened = mapping ? openBankFile(register, { file, mapping }, first.bytes) : first;
   const contents = readBankFile(register, opened, currency);
+  const unread = opened.table ? listUnreadAmounts(opened.table, opened.table.mapping) : [];
+  if (unread.length > 0)
+    printDiagnostic(`${opened.name}: columns of amounts that are not booked: ${unread.join(', ')}`);
   if (isUnknown) checkConsent(contents, 'this table has no known layout', options);
   else if (contents.unbalancedLines.length > 0 || contents.balanceCheck === 'contradicted')
     checkConsent(contents, 'its balances do not follow from its amounts', options);

@@ -1,5 +1,6 @@
 // Pairs reported transactions with the known ones that they repeat. Each known transaction stands
 // for at most one new one, and where that leaves a choice that matters, none is made.
+import { omitCellBreaks } from '../../../formats/src/bank/rowText.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
 import { isAlike } from './repeats.js';
 
@@ -31,7 +32,7 @@ const formatKey = (one: Transaction): string =>
     one.endToEndId,
     one.iban,
     one.name,
-    one.text,
+    omitCellBreaks(one.text),
   ].join('\n');
 
 /** No row is closer than an exact copy, so a file that is read again needs no search. */

@@ -10,6 +10,7 @@ import {
 } from '../../../formats/src/bank/mapping.js';
 import type { BankExport } from '../../../formats/src/bank/openExport.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
+import { listUnreadAmounts } from '../../../formats/src/bank/unreadAmounts.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
 import {
@@ -29,6 +30,8 @@ export interface TablePreview
   readonly columns: readonly { readonly title: string; readonly samples: readonly string[] }[];
   /** The values of the columns that the mapping gives these roles. */
   readonly values: Readonly<Record<'direction' | 'status', readonly string[]>>;
+  /** The titles of the columns whose amounts are not booked, such as a fee. */
+  readonly unreadAmounts: readonly string[];
   /** It also has the titles of a list of opening balances. */
   readonly mayBeOpenings: boolean;
 }
@@ -58,14 +61,8 @@ export interface FilePreview {
 const MAX_PAYMENTS = 1000;
 const SAMPLES = 3;
 
-function describeTable({
-  header,
-  rows,
-  mapping,
-  source,
-  profile,
-  sheets,
-}: BankExport): TablePreview {
+function describeTable(table: BankExport): TablePreview {
+  const { header, rows, mapping, source, profile, sheets } = table;
   const width = rows.reduce(
     (max, { cells }) => Math.max(max, cells.findLastIndex(Boolean) + 1),
     Math.max(mapping.columns.length, header.cells.findLastIndex(Boolean) + 1),
@@ -89,6 +86,7 @@ function describeTable({
     sheets,
     columns,
     values,
+    unreadAmounts: listUnreadAmounts(table, mapping),
     mayBeOpenings: isOpeningHeader(header),
   };
 }

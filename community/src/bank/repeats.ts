@@ -1,6 +1,7 @@
 // Scores the evidence that two reports of one amount are one payment (docs/spec/bank.md,
 // "Payments that are reported twice").
 import { findReferences } from '../../../formats/src/bank/reference.js';
+import { omitCellBreaks } from '../../../formats/src/bank/rowText.js';
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
 import type { Entry } from './entries.js';
 
@@ -48,7 +49,8 @@ const isDescribed = ({ name, iban, text }: Report): boolean => name + iban + tex
 
 const isSameDay: Test = (a, b) => a.day === b.day || a.day === b.recordDay;
 const isNear: Test = (a, b) => Math.abs(a.day - b.day) <= MAX_SHIFT_DAYS;
-export const isAlike: Test = (a, b) => a.text === b.text && a.name === b.name;
+export const isAlike: Test = (a, b) =>
+  a.name === b.name && omitCellBreaks(a.text) === omitCellBreaks(b.text);
 const shareReference: Test = (a, b) =>
   getReferences(a).some((reference) => getReferences(b).includes(reference));
 
@@ -57,7 +59,7 @@ const isQuotedIn: Test = (a, b) =>
   b.format === 'csv' &&
   a.text !== '' &&
   (a.format === 'csv' || !differ(a.name, b.name)) &&
-  a.text.split(' / ').every((cell) => ` ${b.text} `.includes(` ${cell} `));
+  a.text.split(' / ').every((cell) => ` ${omitCellBreaks(b.text)} `.includes(` ${cell} `));
 
 /**
  * A CSV export may give the value date, or the day of the payer's order, for the booking day. Two

@@ -23,6 +23,7 @@ import {
 } from './mapping.js';
 import { hasPayoutReference } from './payoutReference.js';
 import { type AmountFault, createRowAmountReader, hasMoney } from './rowAmounts.js';
+import { createTextReader } from './rowText.js';
 import { hasSummaryLabel } from './summaryRows.js';
 import { checkSums, type Sums } from './sums.js';
 import { cleanText, createTransaction, type Transaction } from './transaction.js';
@@ -71,10 +72,6 @@ const RETURN_TYPE =
 const REVERSAL_TYPE = /storn|\b(revers|refund|recall|cancel|chargeback|annul|widerruf|zurue?ck)/;
 /** The same four characters begin some IBANs. */
 const RETURN_CODE = /\b(A[CGM]|BE|FF|M[DS]|R[CR]|SL)\d\d\b(?! \d{4} )/;
-const NOT_IN_TEXT: readonly Role[] = [
-  ...AMOUNT_ROLES,
-  ...(['date', 'iban', 'payerIban', 'payeeIban', 'ignore'] as const),
-];
 
 function createRowReader(
   { header, preamble, rows }: BankRows,
@@ -152,19 +149,17 @@ function mayBeCancelled(row: Row, columns: readonly Role[]): boolean {
 }
 
 function convertRow(
-  row: PaymentRow,
+  row: PaymentRow & { readonly text: string },
   columns: readonly Role[],
   own: readonly string[],
 ): Transaction {
-  const { day, cents, cells } = row;
+  const { day, cents, text } = row;
   const select = (...roles: Role[]): string[] => selectCells(columns, row, ...roles);
   const findIban = (...roles: Role[]): string =>
     select(...roles).flatMap((cell) => readIban(unwrapCell(cell)) ?? [])[0] ?? '';
   // Some banks call the creditor of a direct debit its sender.
   const isPayer = cents > 0n !== own.includes(findIban(cents > 0n ? 'payerIban' : 'payeeIban'));
   const side = isPayer ? 'payer' : 'payee';
-  const kept = cells.filter((cell, at) => cell && !NOT_IN_TEXT.includes(columns[at] ?? 'text'));
-  const text = cleanText(kept.join(' / '));
   const says = (words: RegExp, ...roles: Role[]): boolean =>
     select(...roles).some((cell) => words.test(normalise(cell)));
   const isReturn =
@@ -252,9 +247,10 @@ export function readCsvEntries(
   const text = cleanText(selectCells(columns, table.header, 'fee').join(' '));
   const hasIds = listValues(columns, payments, 'id').length === payments.length;
   const roles = columns.map((role) => (role === 'id' && !hasIds ? 'text' : role));
+  const readText = createTextReader(table.header, roles);
   const transactions = payments
     .flatMap((row) => [
-      { ...convertRow(row, roles, context.ibans), line: row.line },
+      { ...convertRow({ text: readText(row), ...row }, roles, context.ibans), line: row.line },
       { ...createTransaction('csv', row.day, row.feeCents), text, line: row.line },
     ])
     .filter(({ cents }) => cents !== 0n);

@@ -159,6 +159,9 @@ function FilePreview({ dropped, onChange }: FileProps): JSX.Element {
       {result?.balanceCheck === 'unconfirmed' && result.count > 0 && isUnconfirmed(dropped) && (
         <p class="note">{w.unconfirmed}</p>
       )}
+      {result && table && table.unreadAmounts.length > 0 && (
+        <p class="note">{w.unreadAmounts({ columns: table.unreadAmounts.join(', ') })}</p>
+      )}
       {result && <Counts result={result} />}
       {result?.unknownAccount && (
         <p class="note alarm">{w.otherAccount({ iban: result.unknownAccount })}</p>
