@@ -42,7 +42,7 @@ test("a top-up's reference is found over three columns, and other cells stay apa
 });
 
 for (const hasBalances of [false, true])
-  test(`an export that was stored with its cells apart books nothing again (${hasBalances})`, (t) => {
+  test(`an export stored with its cells apart books nothing again (${hasBalances})`, (t) => {
     const books = new BankAccount(t);
     const { reference, number } = books.bill(1, 100n, { mandate: '' });
     const texts = [cut(reference, 3), 'a;b', 'a;b', 'b /;/ a', 'a;', ';a'];
@@ -58,7 +58,7 @@ for (const hasBalances of [false, true])
     assert.deepEqual(books.listOpen(number), [100n]);
   });
 
-test('a later export with fewer columns repeats a row that was stored with its cells apart', (t) => {
+test('a later export with fewer columns repeats a row stored with its cells apart', (t) => {
   const books = new BankAccount(t);
   books.readFile('Buchungstag;Ort;Zweck;Notiz;Betrag\n02.06.2025;Graz;Stro;m Mai;1,00', {});
   const later = 'Buchungstag;VWZ1;VWZ2;Betrag\n02.06.2025;Stro;m Mai;1,00';

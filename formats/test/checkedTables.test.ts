@@ -138,10 +138,7 @@ for (const [what, text, totals, unconfirmed] of [
     const mapping = createMappingSchema().parse(proposed.mapping);
     assert.equal(read(text, { mapping }), totals);
     assert.equal(readFile(text, { mapping }).reading?.check, undefined);
-    assert.equal(
-      read(text, { profiles: [createProfile('ours', mapping)], guesses: 'all' }),
-      totals,
-    );
+    assert.equal(read(text, { profiles: [createProfile('ours', mapping)], guesses: true }), totals);
   });
 
 test('a balance also corrects a caller without guesses, but no recorded import', () => {
@@ -168,22 +165,19 @@ test('a balance also corrects a caller without guesses, but no recorded import',
       inspectTable('a.csv', Buffer.from(text), { mapping: { columns } }).mapping,
     ),
   ];
-  assert.equal(read(text, { profiles, guesses: 'all' }), gross);
+  assert.equal(read(text, { profiles, guesses: true }), gross);
 });
 
 test('households stay apart, although they look like the flows of one meter', () => {
   const listPoints = (text: string, options: DataOptions = {}): string =>
-    sumSeries([readFile(text, { guesses: 'all', ...options })])
+    sumSeries([readFile(text, { guesses: true, ...options })])
       .map(({ point, direction }) => `${point} ${direction}`)
       .join(', ');
   const two = write('time,A (Wh),B (Wh)', (h) => [h.start, h.drawn, h.fed]);
   const findDirection = (point: string) => (point === 'A' ? 'consumption' : 'generation');
   assert.equal(listPoints(two, { findDirection }), 'A consumption, B generation');
   const named = (titles: string, flows: readonly (keyof Hour)[]): string =>
-    listPoints(
-      write(`time,${titles}`, (h) => [h.start, ...flows.map((flow) => h[flow])]),
-      { guesses: titles.includes('HT') ? 'layout' : 'all' },
-    );
+    listPoints(write(`time,${titles}`, (h) => [h.start, ...flows.map((flow) => h[flow])]));
   assert.equal(named('A load Wh,A pv Wh', ['drawn', 'fed']), 'A consumption, A generation');
   assert.equal(
     named('Berg HT Wh,Berg NT Wh,Huber HT Wh,Huber NT Wh', ['house', 'drawn', 'i', 'house']),
@@ -207,7 +201,7 @@ test('the direction in the register needs no question, whatever the numbers sugg
   for (const direction of ['consumption', 'generation'] as const)
     for (const title of ['Wh', 'Verbrauch Wh']) {
       const text = write(`time,${title}`, (h) => [h.start, h.roof]);
-      const file = readFile(text, { guesses: 'all', findDirection: () => direction });
+      const file = readFile(text, { guesses: true, findDirection: () => direction });
       assert.equal(describe(sumSeries([file])), `${direction} ${addUp('roof')}`);
       assert.deepEqual(file.reading?.doubts, []);
     }
@@ -239,7 +233,7 @@ test('advice names a column whose title is the missing direction, and no other',
 
 test('a closing row that is not the sum stays a refusal, and so does a stray last comma', () => {
   const text = write('time,import Wh,export Wh', (h) => [h.start, h.drawn, h.fed]);
-  const options = { guesses: 'all' } as const;
+  const options = { guesses: true } as const;
   const close = (wh: number): string => `${text}Samtals,${wh},${1000 * addUp('fed')}\n`;
   assert.equal(read(close(1000 * addUp('drawn')), {}), AT_GRID);
   assert.throws(() => read(close(1000 * addUp('drawn') + 100), options), /"Samtals" is not a date/);

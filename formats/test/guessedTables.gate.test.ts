@@ -24,7 +24,7 @@ const createDay = (titles: string, cells: string): string =>
 function read(text: string, options: DataOptions = {}): [string, string] {
   const file = readIntervalBytes('a.csv', Buffer.from(text), {
     ...ZONE,
-    guesses: 'all',
+    guesses: true,
     ...options,
   });
   const totals = sumSeries([file]);

@@ -21,7 +21,8 @@ import { addShareCommand } from './dataShare.js';
 import { formatCount } from '../../../core/src/plural.js';
 
 const HELP = `
-Reads the same files as "busbar demo --data"; see docs/research/data.md.
+Makes the same proposal as the console and "busbar import". "busbar demo --data" asks nothing,
+so give it the options that answer the questions; see docs/research/data.md.
 
 Examples:
   $ busbar data check profiles.csv
@@ -121,11 +122,13 @@ function runBills(path: string, options: BillsOptions): void {
 }
 
 function run(path: string, { season, json, ...options }: Options): void {
-  const data = readData(path, season, { ...options, guesses: 'layout' });
+  // The options with which an import reads a file.
+  const data = readData(path, season, { ...options, guesses: true, allowsPlants: true });
+  const files = [...data.files, ...data.guessed];
   const understood = understoodOf(data);
-  if (json === true) return printJson({ ...understood, files: data.files.map(describeFile) });
+  if (json === true) return printJson({ ...understood, files: files.map(describeFile) });
   print(understood);
-  printFiles(data.files);
+  printFiles(files);
 }
 
 function print(understood: Understood): void {

@@ -195,7 +195,7 @@ export class Importer {
     const mayGuess = isNamed || !isAnswered;
     const options = this.#completeOptions<ImportOptions>({
       ...given,
-      guesses: mayGuess ? 'all' : undefined,
+      guesses: mayGuess ? true : undefined,
     });
     const { keepUnknown = false, isWatched = false, mapping, point, sheet, future } = options;
     const readerOptions = formatReaderOptions(options);

@@ -3,7 +3,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, relative } from 'node:path';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readIntervalFiles } from './read.js';
+import { attempt } from '../files/fileError.js';
+import { readIntervalBytes, readIntervalFiles } from './read.js';
 import { checkIntervals, joinFiles } from './community.js';
 import { filled, spanOf } from '../portal/gaps.js';
 import type { DataOptions } from '../portal/options.js';
@@ -16,6 +17,8 @@ export interface Data extends Series {
   /** For people: the names of its files. */
   readonly source: string;
   readonly files: readonly NotedFile[];
+  /** The tables of a folder that only a guess reads. They are no part of the homes. */
+  readonly guessed: readonly NotedFile[];
 }
 
 type NotedFile = Omit<IntervalFile, 'bytes'>;
@@ -26,7 +29,7 @@ export function readData(
   season: string | undefined,
   options: DataOptions = {},
 ): Data {
-  const { read, skipped } = readFiles(path, season, options);
+  const { read, guessed, skipped } = readFiles(path, season, options);
   const { files, notes } = selectFiles(pairDirections(read));
   const joined = joinFiles(files, options.timezone);
   const first = basename(files[0]?.name ?? path);
@@ -35,12 +38,14 @@ export function readData(
   return {
     ...joined,
     files,
+    guessed,
     source: files.length === 1 ? first : `${first} and ${files.length - 1} more`,
     homes: fill === undefined ? joined.homes : joined.homes.map((home) => filled(home, span, fill)),
     notes: [
       ...new Set(files.flatMap((file) => file.notes.map(formatEnglish))),
       ...joined.notes,
       ...notes,
+      ...guessed.map(({ name }) => `skipped: ${name}: only a guess reads it; check it alone`),
       ...skipped.map(({ message }) => `skipped: ${message}`),
     ],
   };
@@ -59,18 +64,23 @@ function readFiles(path: string, season: string | undefined, options: DataOption
     skipped.push(error);
     if (/\.(csv|tsv|xlsx)$/i.test(name)) cause ??= error;
   };
-  // In a folder, a table that is not understood may hold anything, such as the weather.
   const isFolder = (existsSync(path) && statSync(path).isDirectory()) || /\.zip$/i.test(path);
-  const guesses = isFolder ? undefined : options.guesses;
-  for (const file of readIntervalFiles([path], { ...options, guesses, onSkipped })) {
-    const { bytes: _, ...content } = file;
-    const { name } = file;
+  const guessed: NotedFile[] = [];
+  for (const file of readIntervalFiles([path], { ...options, onSkipped })) {
+    const { bytes, ...content } = file;
+    const { name, reading } = file;
     if (!isWanted(name)) continue;
+    // In a folder, a table that only a guess reads may hold anything, such as the weather.
+    const mayBeGuess = isFolder && options.guesses && reading?.doubts.length;
+    const refusal =
+      mayBeGuess &&
+      attempt(() => readIntervalBytes(name, bytes, { ...options, guesses: undefined }));
     const error = checkIntervals(file);
     if (error !== undefined) onSkipped(name, error);
-    else read.push(content);
+    else (refusal instanceof ProtocolError ? guessed : read).push(content);
   }
-  if (read.length > 0) return { read, skipped };
+  if (read.length > 0) return { read, guessed, skipped };
+  if (guessed.length > 0) return { read: guessed, guessed: [], skipped };
   const why = `no file found with "${season}" in its name`;
   throw cause ?? skipped[0] ?? new ProtocolError('NOT_FOUND', `${path}: ${why}`, { path });
 }

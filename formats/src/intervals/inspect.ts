@@ -1,6 +1,6 @@
 // Shows how a table would be read, so that the operator can correct and confirm its mapping.
 import { ProtocolError } from '../../../core/src/errors.js';
-import { DAY_MS, MINUTE_MS } from '../../../core/src/time.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
 import { explainError } from '../../../messages/src/explainedError.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
 import { attempt } from '../files/fileError.js';
@@ -23,25 +23,16 @@ import {
 import { reviseProposal } from '../portal/revise.js';
 import { readRowLabel } from '../portal/rowLabels.js';
 import type { Naming } from '../portal/series.js';
-import { AS_WRITTEN, type Calendar } from '../table/calendar.js';
 import { listTables, type Table } from '../table/open.js';
 import type { Row } from '../table/table.js';
+import { type Curve, createCurve } from './curve.js';
 import { readTableSeries } from './readTable.js';
-import type { IntervalFile, IntervalSeries } from './series.js';
+import type { IntervalFile } from './series.js';
 import { type SeriesTotal, sumSeries } from './totals.js';
 
 export interface InspectOptions extends DataOptions {
   /** The line of the header, where the operator has chosen it; 0 for none. */
   readonly headerLine?: number;
-}
-
-export interface Curve {
-  readonly day: string;
-  readonly series: readonly (Pick<IntervalSeries, 'point' | 'direction'> & {
-    /** The starts of the intervals by the local clock, from midnight. */
-    readonly minutes: readonly number[];
-    readonly kWh: readonly number[];
-  })[];
 }
 
 export interface Inspection {
@@ -88,28 +79,6 @@ interface Trial {
 const SHOWN_ROWS = 8;
 const SHOWN_CHARS = 120;
 const MAX_LABELS = 200;
-const MAX_CURVES = 8;
-
-/** The day on which the first series has the most values that are not zero. */
-function createCurve(all: readonly IntervalSeries[], { offsetAt }: Calendar): Curve | undefined {
-  const shown = all
-    .filter(({ quantity }, i) => quantity === 'metered' || i === 0)
-    .slice(0, MAX_CURVES);
-  const readClock = (ms: number): number => ms + offsetAt(ms);
-  const counts = new Map<number, number>();
-  for (const { startMs, microKwh } of shown[0]?.values ?? []) {
-    const day = Math.floor(readClock(startMs) / DAY_MS);
-    counts.set(day, (counts.get(day) ?? 0) + (microKwh > 0n ? 2 : 1));
-  }
-  if (counts.size === 0) return undefined;
-  const [day] = [...counts].reduce((a, b) => (b[1] > a[1] ? b : a));
-  const series = shown.map(({ point, direction, values }) => {
-    const own = values.filter(({ startMs }) => Math.floor(readClock(startMs) / DAY_MS) === day);
-    const minutes = own.map(({ startMs }) => (readClock(startMs) - day * DAY_MS) / MINUTE_MS);
-    return { point, direction, minutes, kWh: own.map(({ microKwh }) => Number(microKwh) / 1e6) };
-  });
-  return { day: new Date(day * DAY_MS).toISOString().slice(0, 10), series };
-}
 
 function listLabels({ table, header, entries, mapping }: Match): Inspection['labels'] {
   const columns = [...entries.keys()].filter((index) => entries[index]?.holds === 'label');
@@ -161,7 +130,7 @@ function findTrial(
       match: chosen,
       content: attempt(() => readTableSeries(file, all, { ...options, mapping: given })),
     };
-  const free: DataOptions = { ...options, mapping: undefined, guesses: 'all' };
+  const free: DataOptions = { ...options, mapping: undefined, guesses: true };
   const content = attempt(() => readTableSeries(file, all, free));
   if (!(content instanceof ProtocolError)) {
     const match = matchMapping(tables, content.reading?.mapping as Mapping);
@@ -218,6 +187,6 @@ export function inspectTable(
     totals: sumSeries(file === undefined ? [] : [file]),
     minutes: file?.table && file.table.stepMs / MINUTE_MS,
     timeZone: calendar?.name.match(/^[A-Z]/) ? calendar.name : undefined,
-    curve: file && createCurve(file.series, calendar ?? AS_WRITTEN),
+    curve: file && createCurve(file, options.timezone),
   };
 }

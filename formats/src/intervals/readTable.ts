@@ -4,6 +4,7 @@ import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { checkProposal } from '../portal/check.js';
 import type { Flow, Flows } from '../portal/flows.js';
+import { describeLeftOut } from '../portal/leftOut.js';
 import type { DataOptions } from '../portal/options.js';
 import { refuse } from '../portal/plan.js';
 import { completeMapping, readTable, selectTables } from '../portal/reading.js';
@@ -112,6 +113,7 @@ export function readTableSeries(
   const others = all.filter(({ sheet, head }) => sheet !== table.sheet && head.length > 0);
   const notes = [
     ...table.notes,
+    ...describeLeftOut(read.plan, own),
     ...own,
     ...others.map(({ sheet }) =>
       explain('errors.intervals.otherSheetLeftOut', { sheet: shorten(sheet) }),

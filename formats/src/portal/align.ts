@@ -95,7 +95,7 @@ function chooseTwin(
   if (isTwin && channels.every(({ values }) => !values[a])) return b;
   // Without a zone, a repeated row may be the hour in which the clocks go back.
   const isCopy =
-    (context.options.mapping !== undefined || context.options.guesses === 'all') &&
+    (context.options.mapping !== undefined || context.options.guesses === true) &&
     context.times.calendar !== AS_WRITTEN &&
     times[a] === times[b] &&
     channels.every(

@@ -94,8 +94,8 @@ const mayBeEnergy = (sample: Sample): boolean =>
 function chooseTerms(all: readonly Sample[], kind: Kind | undefined): Energy[] {
   const rank = (sample: Sample): number =>
     [
-      isFilledWith(sample, (cell) => /^\d+$/.test(cell)) && !suggestUnit(sample.title),
-      suggestUnit(sample.title)?.endsWith('W') === true,
+      isFilledWith(sample, (cell) => /^\d+$/.test(cell)) && !sample.unit,
+      sample.unit?.endsWith('W') === true,
       suggestsRegister(sample.title),
       suggestPart(sample.title) !== undefined,
     ].reduce((sum, isWorse) => 2 * sum + Number(isWorse), suggestUnit(sample.title) ? 0 : 1);
@@ -141,7 +141,7 @@ function guessTexts(
     if (cells[label] && texts.size < MAX_TEXTS) texts.add(cells[label]);
     for (const { sample } of energies) {
       const cell = cells[sample.index] ?? '';
-      if (/^(unavailable|unknown|no data|\\N|-{3,9}|\/)$/i.test(cell)) empty.add(cell);
+      if (/^(no data|\\N|-{3,9}|\/)$/i.test(cell)) empty.add(cell);
     }
   });
   const labels = [...texts]
@@ -177,6 +177,7 @@ export interface Guess extends Proposal {
 
 export function guessMapping(headed: Headed, options: DataOptions): Guess {
   const samples = listSamples(headed);
+  for (const sample of samples) sample.unit = findColumnUnit(headed, sample.index);
   const day = guessTimes(samples);
   for (const sample of day) sample.role = 'energy';
   guessDescriptions(samples, options);
@@ -202,7 +203,7 @@ export function guessMapping(headed: Headed, options: DataOptions): Guess {
   for (const { sample, kind, part, home } of energies) {
     const { index, title } = sample;
     const stated = kind ?? findCodeAbove(headed, index);
-    const unit = findColumnUnit(headed, index) ?? labelled;
+    const unit = sample.unit ?? labelled;
     const holds = has('label') ? 'energy' : ROLES[stated ?? 'load'];
     columns[index] = {
       title,

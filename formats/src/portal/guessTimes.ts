@@ -1,12 +1,12 @@
 // Guesses from the cells where a table's data begin, and which columns say when.
 import type { Table } from '../table/open.js';
-import { isNothing, isNumber } from '../table/quantity.js';
+import { isNothing, isNumber, isStateless, mayBeValue } from '../table/quantity.js';
 import { hasClock, isClock, isDated, isHour } from '../table/stamp.js';
 import type { Row } from '../table/table.js';
-import { suggestsEnd, suggestsIdentifier, suggestsPoint } from './hints.js';
+import { suggestsEnd, suggestsIdentifier, suggestsPoint, suggestUnit } from './hints.js';
 import type { ColumnRole } from './mapping.js';
 import { createBlankHeader, listBelow, type Match } from './match.js';
-import { readName, unitOf } from './names.js';
+import { FOREIGN_UNIT, readName, type Unit, unitOf } from './names.js';
 import { unwrapText } from './points.js';
 import { MINUTES_BY_COLUMNS, splitSpan } from './rowTimes.js';
 import { MIDNIGHT, respellClock, respellStamp } from './timeSpellings.js';
@@ -19,6 +19,8 @@ export interface Sample {
   readonly title: string;
   readonly cells: readonly string[];
   role?: ColumnRole;
+  /** In, above or below its title. */
+  unit?: Unit | undefined;
 }
 
 const MIN_DAY_COLUMNS = 24;
@@ -43,8 +45,15 @@ const hasDateAt = ({ cells }: Row, index: number): boolean =>
 
 const hasDate = (row: Row): boolean => row.cells.some((_, index) => hasDateAt(row, index));
 
+/** A logger lists volts or reactive energy beside the energies. */
 export const isUnitRow = ({ cells }: Row): boolean =>
-  cells.every((cell) => isNothing(cell) || /^[[(].*[)\]]$/.test(cell) || unitOf(cell));
+  cells.every(
+    (cell) =>
+      isNothing(cell) ||
+      /^[[(].*[)\]]$/.test(cell) ||
+      unitOf(cell) ||
+      (FOREIGN_UNIT.test(cell) && cells.some(unitOf)),
+  );
 
 /** Such as a row of maxima or sums. Whole numbers alone may be the titles of meters or hours. */
 export const isSummaryRow = ({ cells }: Row): boolean =>
@@ -61,7 +70,7 @@ function guessHeader(table: Table): { header: Row; rating: number } {
     return (
       isEven &&
       row.cells.length > 1 &&
-      row.cells.some((cell) => isNothing(cell) || isNumber(cell)) &&
+      row.cells.some(mayBeValue) &&
       row.cells.some((_, index) => run.every((one) => hasDateAt(one, index)))
     );
   });
@@ -104,7 +113,7 @@ export const isFilledWith = ({ cells }: Sample, fits: (cell: string) => boolean)
 export const countDistinct = ({ cells }: Sample): number => new Set(cells).size;
 
 export const hasNumbers = ({ cells }: Sample): boolean =>
-  2 * cells.filter(isNumber).length > cells.length;
+  2 * cells.filter(isNumber).length > cells.filter((cell) => !isStateless(cell)).length;
 
 /** The columns of a day's intervals, whose titles differ only in a time of day or a number. */
 export function findDayColumns(samples: readonly Sample[]): Sample[] {
@@ -144,9 +153,12 @@ function guessCounters(samples: readonly Sample[]): void {
 
 /** Gives roles to the columns of dates and times. Returns the intervals of a row for each day. */
 export function guessTimes(samples: readonly Sample[]): Sample[] {
+  // A large number looks like seconds since 1970, unless its title says what it is.
+  const isExplained = ({ title }: Sample): boolean =>
+    suggestsPoint(title) || suggestsIdentifier(title) || suggestUnit(title) !== undefined;
   const timed = samples.filter(
     (sample) =>
-      !((suggestsPoint(sample.title) || suggestsIdentifier(sample.title)) && hasNumbers(sample)) &&
+      !(isExplained(sample) && hasNumbers(sample)) &&
       isFilledWith(sample, (cell) => isStamp(cell) || isTimeOfDay(cell)),
   );
   for (const sample of timed) sample.role = 'ignored';

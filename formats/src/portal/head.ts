@@ -3,7 +3,7 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import { createFileError } from '../files/fileError.js';
 import { type ColumnName, type Role, readName, type Unit, unitOf } from './names.js';
 import type { Columns } from './options.js';
-import { isNothing, isNumber } from '../table/quantity.js';
+import { isNothing, isNumber, mayBeValue } from '../table/quantity.js';
 import { isDated, readStamp } from '../table/stamp.js';
 import type { Table } from '../table/open.js';
 import type { Row } from '../table/table.js';
@@ -103,7 +103,7 @@ function isHead(cells: readonly string[], data: readonly Row[]): boolean {
   if (cells.some((cell) => isDated(cell) && !/^[0-9]+$/.test(cell))) return false;
   const dated = findDated(data);
   if (dated < 0 || dated >= cells.length) return false;
-  return first.cells.some((cell, i) => i !== dated && (isNothing(cell) || isNumber(cell)));
+  return first.cells.some((cell, i) => i !== dated && mayBeValue(cell));
 }
 
 /** --columns goes before what a name says by itself; "A+B" names two columns that are added. */

@@ -73,11 +73,17 @@ export function findObisDirection(texts: readonly string[]): 'load' | 'pv' | und
   return channels[0] === '1' ? 'load' : 'pv';
 }
 
+/** As in "Active energy+", which is the A+ of a meter. */
+const SIGNED_WORD = /(?:\bactive (?:energy|power)|wirk(?:energie|leistung)) ?([+-])\s*(?:$|[([])/i;
+
 export function suggestDirection(title: string): Kind | undefined {
   const { role } = readName(title);
   if (role === 'load' || role === 'pv' || role === 'net') return role;
-  const isLoad = suggestsLoad(title) || /(^|[\s(])(\+[AP]|[AP]\+)(?![\w+-])/.test(title);
-  const isPv = suggestsGeneration(title) || /(^|[\s(])(-[AP]|[AP]-)(?![\w+-])/.test(title);
+  const sign = SIGNED_WORD.exec(title)?.[1];
+  const isLoad =
+    sign === '+' || suggestsLoad(title) || /(^|[\s(])(\+[AP]|[AP]\+)(?![\w+-])/.test(title);
+  const isPv =
+    sign === '-' || suggestsGeneration(title) || /(^|[\s(])(-[AP]|[AP]-)(?![\w+-])/.test(title);
   if (isLoad === isPv) return findObisDirection([title]);
   return isLoad ? 'load' : 'pv';
 }

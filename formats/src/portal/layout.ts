@@ -14,7 +14,7 @@ import { findHead, type Head, isTime, TIME_ROLES } from './head.js';
 import { plain, readName, type Unit, unitOf } from './names.js';
 import { type Columns, namesEnergies } from './options.js';
 import { findPoint, unwrapText } from './points.js';
-import { isNothing, isNumber, unitApart } from '../table/quantity.js';
+import { isNothing, isNumber, isStateless, unitApart } from '../table/quantity.js';
 import { hasClock, isClock, isDated, isHour } from '../table/stamp.js';
 import type { Table } from '../table/open.js';
 
@@ -166,7 +166,9 @@ function listCandidates(head: Head, labels: Labels): readonly Candidate[] {
   const inRows = data.map(({ cells }) => unitOf(cells[labels.unit ?? -1] ?? '')).find(Boolean);
   const stated = inRows ?? findTitleUnit(head);
   return names.flatMap((name, index) => {
-    const holds = data.some(({ cells }) => isQuantity(cells[index] ?? ''));
+    const holds =
+      data.some(({ cells }) => isQuantity(cells[index] ?? '')) ||
+      (name.role === 'value' && data.every(({ cells }) => isStateless(cells[index] ?? '')));
     const isEmptyCell = data.every(({ cells }) => isNothing(cells[index] ?? ''));
     if (beside.has(index) || (!holds && !isEmptyCell)) return [];
     const inCell = unitOf(unitApart(data[0]?.cells[index] ?? '').unit ?? '');

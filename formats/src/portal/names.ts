@@ -21,6 +21,7 @@ export type Role =
 
 export type Unit = 'kWh' | 'Wh' | 'MWh' | 'kW' | 'W' | 'MW';
 export const UNITS: readonly Unit[] = ['kWh', 'Wh', 'MWh', 'kW', 'W', 'MW'];
+export const FOREIGN_UNIT = /^(m[3³]|[km]?varh?|[km]?vah?|[vac%l]|°c|hz|gj|therms?|ccf)$/i;
 
 export interface ColumnName {
   /** As the file has it, trimmed. */

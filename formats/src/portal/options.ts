@@ -33,10 +33,10 @@ export interface DataOptions {
   /** Read a table as release 0.7.0 did, which stored no mapping with its imports. */
   readonly asReleased?: boolean;
   /**
-   * For callers that show the doubts. With `layout`, a table whose titles are not understood is
-   * read by a guess. With `all`, so is one that an option such as `dates` would settle.
+   * For callers that show the doubts: a table whose titles are not understood, or that an option
+   * such as `dates` would settle, is read by a guess in place of being refused.
    */
-  readonly guesses?: 'layout' | 'all' | undefined;
+  readonly guesses?: true | undefined;
   /** Columns with a known unit may reach MAX_PLANT_KW in place of MAX_CONNECTION_KW. */
   readonly allowsPlants?: boolean;
   /** Refuse a value that starts later. */

@@ -1,5 +1,5 @@
 // Reads a table by a guess in place of refusing it, and lists what the operator must confirm.
-// The import and the mapping dialog both get their proposal here.
+// The import, the mapping dialog and `data check` all get their proposal here.
 import { ProtocolError } from '../../../core/src/errors.js';
 import { explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
@@ -224,8 +224,10 @@ function isBetter(guessed: ReadTable, titled: ReadTable): boolean {
   const [count, before] = [guessed.read.plan.energies.length, titled.read.plan.energies.length];
   const isRevised = Boolean(titled.findings?.changed.length);
   if (isDirected(titled)) return isDirected(guessed) && count + Number(isRevised) > before;
+  const hasParts = ({ read }: ReadTable): boolean => read.plan.energies.every(({ part }) => part);
   // The numbers have already removed what is no household, and a sum does not replace its terms.
-  const mayJoin = !titled.findings || guessed.read.plan.energies.every(({ part }) => part);
+  // Households that each have their own tariffs, as in "Berg HT" and "Huber HT", stay apart.
+  const mayJoin = !hasParts(titled) && (!titled.findings || hasParts(guessed));
   return isDirected(guessed) || (mayJoin && guessed.read.homes.length < titled.read.homes.length);
 }
 
@@ -241,14 +243,14 @@ function improve(tables: readonly Table[], options: DataOptions, titled: ReadTab
   const guessed = readByCells(tables, options);
   if (guessed?.read.plan.table !== plan.table) return titled;
   const hasTitles = isMisheaded && guessed.read.plan.header.line < plan.header.line;
-  return hasTitles || (options.guesses === 'all' && isBetter(guessed, titled)) ? guessed : titled;
+  return hasTitles || isBetter(guessed, titled) ? guessed : titled;
 }
 
 /** Replaces the assumed kWh by what the title suggests. "PV 5 kW" may be a rating, so it asks. */
 export function proposeUnit(table: ReadTable, options: DataOptions): ReadTable {
   const { unitless = '', plan } = table.read;
   const unit = suggestUnit(unitless) ?? (suggestsPower(unitless) ? 'kW' : 'kWh');
-  if (options.guesses !== 'all' || unit === 'kWh') return table;
+  if (unit === 'kWh') return table;
   const columns = plan.entries.map((entry, index): MappedColumn => {
     const title = plan.header.cells[index] ?? '';
     const isOpen = plan.energies.some((one) => one.index === index && !(one.unit ?? one.titleUnit));
@@ -275,8 +277,7 @@ export function readWithGuesses(
   titled: ReadTable | ProtocolError,
 ): ReadTable {
   if (!(titled instanceof ProtocolError)) return improve(tables, options, titled);
-  const mayAmend = options.guesses === 'all';
-  if (mayAmend && hasCause(titled, 'ambiguousDate', 'onlyIncreases', 'tooMuchEnergy', 'negative')) {
+  if (hasCause(titled, 'ambiguousDate', 'onlyIncreases', 'tooMuchEnergy', 'negative')) {
     const amended = attempt(() => {
       const proposal = proposeMapping([chooseHeader(tables).table], options);
       const leftOut = proposal.match.entries.flatMap((entry, index) =>
@@ -290,6 +291,5 @@ export function readWithGuesses(
   if (guessed === undefined) throw titled;
   if (guessed.read.plan.mapping.rows === 'day' || hasCause(titled, ...LAYOUT_FAULTS))
     return guessed;
-  if (!mayAmend) throw titled;
   return { ...guessed, doubts: [...new Set([...guessed.doubts, GUESSED])] };
 }

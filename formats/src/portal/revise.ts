@@ -58,7 +58,7 @@ function hasSeveralHomes(titles: Titles, { findDirection }: DataOptions): boolea
 
 function choose(match: Match, sample: NumberSample, titles: Titles, options: DataOptions) {
   const { guesses } = options;
-  const registers = options.registers ?? (guesses === 'all' ? undefined : false);
+  const registers = options.registers ?? (guesses ? undefined : false);
   const candidates = listCandidates(sample, titles, registers);
   const hasPoint = (['point', 'home', 'label'] as const).some((role) => hasRole(match, role));
   const contexts = candidates.kinds.map((kind) => ({ ...kind, titles, hasPoint }));

@@ -3,22 +3,25 @@
 import { basename, extname } from 'node:path';
 import { divHalfAway } from '../../../core/src/amount.js';
 import { MAX_DATA_HOMES, MAX_INTERVAL_VALUES, MAX_SHEET_CHARS } from '../../../core/src/limits.js';
+import { MINUTE_MS } from '../../../core/src/time.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { createFileError } from '../files/fileError.js';
 import {
   isNothing,
   isNumber,
+  isStateless,
   Quantities,
   RAW_DECIMALS,
   unclearWhy,
   unitApart,
 } from '../table/quantity.js';
 import { isSum } from '../table/cell.js';
+import { readStamp } from '../table/stamp.js';
 import { matchesTitle } from '../table/titles.js';
 import type { Row } from '../table/table.js';
 import { type Block, type Channel, clearPartialSums, createBlock, type Home } from './blocks.js';
 import { suggestsSummary } from './hints.js';
-import type { Unit } from './names.js';
+import { FOREIGN_UNIT, type Unit } from './names.js';
 import type { DataOptions } from './options.js';
 import { type EnergyColumn, type Plan, refuse } from './plan.js';
 import { findPoint, unwrapText } from './points.js';
@@ -38,7 +41,8 @@ const ONE = 10n ** BigInt(RAW_DECIMALS);
 /** A row that begins like a date is no footer, but damaged or cut off. */
 const DATE_START = /^\d{1,4}[./-]\d/;
 const UNIT_END = /[hw]$/i;
-const FOREIGN_UNIT = /^(m[3³]|[km]?varh?|[km]?vah?|[vac%l]|°c|hz|gj|therms?|ccf)$/i;
+/** A sensor drops out at any moment; a regular row stands on this grid. */
+const GRID_MS = 5 * MINUTE_MS;
 
 /** Throws FILE_FORMAT with the line, and TOO_LARGE. */
 export function readRows(plan: Plan, options: DataOptions): TableRows {
@@ -80,6 +84,7 @@ class RowReader {
   /** The title of the energy in the current block of rows, where the table has such blocks. */
   #section: string | undefined;
   #totals = 0;
+  #dropouts = 0;
   #values = 0;
   #chars = 0;
   /** A row of text after data. It is a footer unless more data follow. */
@@ -111,6 +116,10 @@ class RowReader {
   take(written: Row): void {
     this.#checkSize(written);
     const row = this.#times.carryDate(written);
+    if (this.#isDropout(row)) {
+      this.#dropouts++;
+      return;
+    }
     const first = this.#times.readFirstCell(row);
     const isTotal =
       first === '' ? !row.cells[this.#nameColumn ?? -1] : isSum(first.replace(/:$/, ''));
@@ -132,6 +141,21 @@ class RowReader {
       if (this.#slots === undefined) this.#addInterval(block, row, time);
       else this.#addDay(block, row, this.#slots);
     }
+  }
+
+  /**
+   * Whether the row only says that its sensor went away between two regular rows. A regular row
+   * without a state stays as a gap, because it may tell the two hours of a clock change apart.
+   */
+  #isDropout(row: Row): boolean {
+    const { energies, mapping } = this.#plan;
+    // A stored mapping that lists the word must go on reading its file as it did.
+    const isAway = (cell = ''): boolean =>
+      isStateless(cell) && !matchesTitle(mapping.empty ?? [], cell);
+    if (this.#slots || !energies.every(({ index }) => isAway(row.cells[index]))) return false;
+    const { text } = this.#times.describe(row);
+    const { localMs = 0 } = readStamp(text, 'dmy') ?? readStamp(text, 'mdy') ?? {};
+    return localMs % GRID_MS !== 0 || /:\d\d[.,]0*[1-9]/.test(text);
   }
 
   #checkSize({ cells }: Row): void {
@@ -288,7 +312,7 @@ class RowReader {
     if (mark === 'missing') return undefined;
     const { empty } = this.#plan.mapping;
     if (empty !== undefined && !/^-?\d/.test(cell) && matchesTitle(empty, cell)) return undefined;
-    if (isNothing(cell)) return mark === 'zero' ? 0n : undefined;
+    if (isNothing(cell) || isStateless(cell)) return mark === 'zero' ? 0n : undefined;
     if (mark === 'substitute' || mark === 'provisional')
       channel.estimates.set(channel.values.length, mark);
     const number = UNIT_END.test(cell) ? this.#dropUnit(channel, cell, row.line) : cell;
@@ -359,6 +383,8 @@ class RowReader {
       if (this.#homes.has(home)) refuse(plan, line, explain('errors.portal.mayBeGas', { home }));
     if (this.#totals > 0)
       notes.push(explain('errors.portal.totalsSkipped', { count: this.#totals }));
+    if (this.#dropouts > 0)
+      notes.push(explain('errors.portal.statelessSkipped', { count: this.#dropouts }));
     if (labels !== '') notes.push(explain('errors.portal.rowsIgnored', { labels }));
     if (this.#text !== undefined)
       notes.push(explain('errors.portal.footerIgnored', { line: this.#text.line }));

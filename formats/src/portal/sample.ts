@@ -3,7 +3,13 @@
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import { attempt } from '../files/fileError.js';
 import { zoneOf } from '../table/calendar.js';
-import { approximateNumber, isNothing, isNumber, unitApart } from '../table/quantity.js';
+import {
+  approximateNumber,
+  isNothing,
+  isNumber,
+  isStateless,
+  unitApart,
+} from '../table/quantity.js';
 import { type DateOrder, orderIn, readStamp } from '../table/stamp.js';
 import type { Row } from '../table/table.js';
 import { isUnitRow } from './guessTimes.js';
@@ -131,7 +137,7 @@ function parseCells(cells: readonly string[]): Pick<Numbers, 'values' | 'precisi
       known.set(cell, value);
     }
     if (!Number.isNaN(value)) numbers++;
-    else if (!isNothing(cell)) texts++;
+    else if (!isNothing(cell) && !isStateless(cell)) texts++;
     return value;
   });
   return numbers > texts ? { values, precision } : undefined;

@@ -30,8 +30,11 @@ export const respellClock = (text: string): string =>
     .replace(/^(\d\d?) ?[-\u2013] ?(\d\d?)$/, '$1:00 - $2:00')
     .replace(/ ?[～〜] ?/, ' - ');
 
+/** Includes C's "Thu Apr  2 00:15:02 2026", and seconds since 1970 with a fraction. */
 export const respellStamp = (text: string): string =>
   text
+    .replace(/^\p{L}{2,3} (\p{L}{3}) +(\d\d?) ([\d:]{8})( [A-Z]{3,4})? (\d{4})$/u, '$2 $1 $5 $3$4')
+    .replace(/^(1\d{9})[.,]\d+$/, '$1')
     .replace(
       /^(\d{1,4}[-./]\d\d?[-./]\d{2,4}|\d{8}|\d\d[A-Za-z]{3}\d{2,4})[-:/](?=\d\d?\D?\d\d)/,
       '$1 ',

@@ -22,6 +22,13 @@ const NOTHING = new Set(
 
 export const isNothing = (cell: string): boolean => cell === '' || NOTHING.has(cell.toLowerCase());
 
+/** What Home Assistant writes while a sensor is away. Other columns may hold these as words. */
+export const isStateless = (cell: string): boolean => /^(unavailable|unknown)$/i.test(cell);
+
+/** Whether the cell may stand in a column of numbers. */
+export const mayBeValue = (cell: string): boolean =>
+  isNothing(cell) || isNumber(cell) || isStateless(cell);
+
 /** "0.05 kWh" apart. */
 export function unitApart(cell: string): { readonly number: string; readonly unit?: string } {
   const [, number, unit] = /^(.*[0-9])\s*([kM]?Wh?)$/i.exec(cell) ?? [];

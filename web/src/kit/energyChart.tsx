@@ -4,7 +4,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { HOUR_MS, MINUTE_MS } from '../../../core/src/time.js';
 import { kitPart } from '../../../messages/generated/kit.js';
 import { selectWords } from '../show/language.js';
-import { clock, day, energy, month, percent, time } from '../show/numbers.js';
+import { day, energy, month, percent, time } from '../show/numbers.js';
 import { AsTable, type Row } from './asTable.js';
 import { Drawing } from './drawing.js';
 import {
@@ -172,7 +172,12 @@ interface TimesProps extends Pick<EnergyChartProps, 'span' | 'nowMs'> {
   readonly layout: Layout;
 }
 
-function Times({ span: { kind, fromMs, toMs }, edges, layout: { step }, nowMs = 0 }: TimesProps) {
+const formatClock = ({ timeZone }: Span, ms: number): string =>
+  time(ms, { hour: '2-digit', minute: '2-digit', timeZone });
+
+function Times({ span, edges, layout: { step }, nowMs = 0 }: TimesProps) {
+  const { kind, fromMs, toMs } = span;
+  const clock = (ms: number): string => formatClock(span, ms);
   const width = step * (edges.length - 1);
   const findX = (ms: number): number => SCALE_LEFT + ((ms - fromMs) / (toMs - fromMs)) * width;
   const print = (x: number, text: string) => (
@@ -196,9 +201,9 @@ function Times({ span: { kind, fromMs, toMs }, edges, layout: { step }, nowMs = 
   );
 }
 
-function describeBar({ kind }: Span, { startMs, endMs }: Bar): string {
-  if (kind === 'day') return `${clock(startMs)}–${clock(endMs)}`;
-  return kind === 'year' ? month(startMs) : day(startMs);
+function describeBar(span: Span, { startMs, endMs }: Bar): string {
+  if (span.kind === 'day') return `${formatClock(span, startMs)}–${formatClock(span, endMs)}`;
+  return span.kind === 'year' ? month(startMs) : day(startMs);
 }
 
 interface PartProps

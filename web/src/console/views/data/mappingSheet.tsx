@@ -12,7 +12,7 @@ import { ColumnRange, ColumnTable, Labels } from './mappingColumns.js';
 import type { Inspection, Mapping } from './mappingEdits.js';
 import { MainSettings, RareSettings } from './mappingSettings.js';
 import { callWithUploads, findMember, importAgain, isWaiting, type Outcome } from './outcomes.js';
-import { Curve, Totals } from './totals.js';
+import { Curve, describeCurve, Totals } from './totals.js';
 
 const MAX_NAME_CHARS = 100;
 const MAX_SHOWN_NOTES = 5;
@@ -100,7 +100,12 @@ function Result({ result, isBusy }: { result: Inspection; isBusy: boolean }): JS
           </small>
         ))}
       </div>
-      {curve && <Curve curve={curve} minutes={result.minutes} />}
+      {curve && (
+        <div>
+          <h3>{describeCurve(curve)}</h3>
+          <Curve curve={curve} />
+        </div>
+      )}
     </section>
   );
 }

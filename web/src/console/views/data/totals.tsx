@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { MINUTE_MS } from '../../../../../core/src/time.js';
 import { type EnergyBucket, EnergyChart } from '../../../kit/energyChart.js';
 import { findSpan } from '../../../kit/spans.js';
-import { energy, unit, whole } from '../../../show/numbers.js';
+import { energy, whole } from '../../../show/numbers.js';
 import { type Column, Table } from '../../kit/controls.js';
 import { formatDate, formatTime } from '../../kit/format.js';
 import { memberWords } from '../members/words.js';
@@ -14,6 +14,7 @@ import type { Inspection } from './mappingEdits.js';
 type Total = Inspection['totals'][number];
 
 const MAX_SHOWN = 12;
+const QUARTER_MS = 15 * MINUTE_MS;
 
 /** With all three decimals, to be compared with a portal. */
 export const formatKwh = (kWh: string | number): string => energy(Number(kWh) * 1000, 3);
@@ -72,39 +73,33 @@ export function Totals({ totals, isUnnamed }: TotalsProps): JSX.Element {
   );
 }
 
-interface CurveProps {
-  readonly curve: NonNullable<Inspection['curve']>;
-  readonly minutes: number | undefined;
-}
+type DayCurve = NonNullable<Inspection['curve']>;
 
-/** The file's first few series together. */
-export function Curve({ curve, minutes = 15 }: CurveProps): JSX.Element {
-  const { timeZone } = unit.value;
+export const describeCurve = ({ day, timeZone }: DayCurve): string =>
+  words().curve({ day: formatDate(day), zone: timeZone });
+
+/** The file's first few series together, by the clocks of the file's zone. */
+export function Curve({ curve }: { readonly curve: DayCurve }): JSX.Element {
   const [span, buckets] = useMemo(() => {
-    // 11:00 UTC lies on the same day from UTC-11 to UTC+12.
-    const day = findSpan('day', Date.parse(`${curve.day}T11:00Z`), timeZone);
-    const all = curve.series.flatMap((series) =>
-      series.minutes.map((minute, i): EnergyBucket => {
-        const wh = (series.kWh[i] ?? 0) * 1000;
-        const startMs = day.fromMs + minute * MINUTE_MS;
-        return series.direction === 'generation'
+    const all = curve.series.flatMap(({ direction, startsMs, kWh }) =>
+      startsMs.map((startMs, i): EnergyBucket => {
+        const wh = (kWh[i] ?? 0) * 1000;
+        return direction === 'generation'
           ? { startMs, used: {}, given: { roof: wh } }
           : { startMs, used: { grid: wh }, given: {} };
       }),
     );
-    return [day, all] as const;
-  }, [curve, timeZone]);
-  const label = words().curve({ day: formatDate(curve.day) });
+    return [findSpan('day', all[0]?.startMs ?? 0, curve.timeZone), all] as const;
+  }, [curve]);
+  // The chart's bars begin on whole periods of UTC, which the hours of some zones do not.
+  const fits = curve.periodMs > QUARTER_MS && span.fromMs % curve.periodMs === 0;
   return (
-    <div>
-      <h3>{label}</h3>
-      <EnergyChart
-        label={label}
-        span={span}
-        buckets={buckets}
-        periodMs={Math.max(15, minutes) * MINUTE_MS}
-        isUnsplit
-      />
-    </div>
+    <EnergyChart
+      label={describeCurve(curve)}
+      span={span}
+      buckets={buckets}
+      periodMs={fits ? curve.periodMs : QUARTER_MS}
+      isUnsplit
+    />
   );
 }
