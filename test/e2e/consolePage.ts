@@ -38,8 +38,8 @@ export class ConsolePage {
     });
   };
 
-  async open(browser: Browser, url: string): Promise<Page> {
-    const opened = await browser.newPage({ locale: 'en', ignoreHTTPSErrors: true });
+  async open(browser: Browser, url: string, timezoneId?: string): Promise<Page> {
+    const opened = await browser.newPage({ locale: 'en', timezoneId, ignoreHTTPSErrors: true });
     opened.setDefaultTimeout(WAIT_MS);
     opened.on('pageerror', (error) => this.faults.push(String(error)));
     // On a slow machine the console asks for the password again. Playwright looks for this dialog

@@ -27,7 +27,7 @@ interface FileReport extends Omit<FileImport, 'days' | 'unknown' | 'notes' | 'to
   readonly notes: readonly string[];
 }
 
-export interface QuestionReport extends Omit<QuestionedFile, 'questions'> {
+export interface QuestionReport extends Omit<QuestionedFile, 'questions' | 'preview'> {
   readonly questions: readonly (Omit<ImportQuestion, 'why'> & { readonly message: string })[];
 }
 
@@ -108,7 +108,7 @@ function describeRefusal({ name, questions }: QuestionedFile): ImportReport['ref
   };
 }
 
-export const describeQuestions = (file: QuestionedFile): QuestionReport => ({
+export const describeQuestions = ({ preview: _, ...file }: QuestionedFile): QuestionReport => ({
   ...file,
   questions: file.questions.map(({ kind, why, options }) => ({
     kind,

@@ -2,8 +2,10 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { basename } from 'node:path';
 import { explainInFile } from '../../../formats/src/files/fileError.js';
+import { createCurve } from '../../../formats/src/intervals/curve.js';
 import type { IntervalFile } from '../../../formats/src/intervals/series.js';
 import { sumSeries } from '../../../formats/src/intervals/totals.js';
+import { isAboutLeftOut } from '../../../formats/src/portal/leftOut.js';
 import type { Reading } from '../../../formats/src/portal/reading.js';
 import { ExplainedError, formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
@@ -44,7 +46,7 @@ import { storeExtract } from '../register/extracts.js';
 import { normalisePoint } from '../register/points.js';
 import { markRevised, removeValues } from './removeValues.js';
 import { listSpreadFormats, saveReading, setSpreading } from './savedProfiles.js';
-import { recordShareDay } from '../register/settings.js';
+import { readSettings, recordShareDay } from '../register/settings.js';
 import {
   DROP_SOURCES,
   parseReading,
@@ -343,6 +345,11 @@ function listNotes(plan: Plan, findings: readonly Explanation[]): Explanation[] 
   return [...new Map(notes.map((note) => [formatEnglish(note), note])).values()];
 }
 
+const describePreview = (register: Register, file: IntervalFile): QuestionedFile['preview'] => ({
+  curve: createCurve(file, readSettings(register).zone),
+  leftOut: file.notes.filter(isAboutLeftOut),
+});
+
 /** Throws FILE_FORMAT, TOO_LARGE, CONFLICT, STORE_WRITE, and then keeps nothing of the file. */
 export function importFile(
   register: Register,
@@ -372,8 +379,9 @@ export function importFile(
     const { profile } = plan.reading;
     if (plan.hasLongValues && options.spread === false)
       setSpreading(register, profile ?? format, false);
-    if (questions.length > 0 || options.isPreview === true)
-      return { name, format, profile, isTable: file.reading !== undefined, questions, totals };
+    const held = { name, format, profile, isTable: file.reading !== undefined, questions, totals };
+    if (options.isPreview === true) return { preview: describePreview(register, file), ...held };
+    if (questions.length > 0) return held;
     const reading = rememberAnswers(register, plan, options);
     const { source, isStored } =
       kept.size === 0

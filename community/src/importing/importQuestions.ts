@@ -1,4 +1,5 @@
 // What an import asks before it stores a file, and the answers (docs/operators/importing.md).
+import type { Curve } from '../../../formats/src/intervals/curve.js';
 import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { MAX_LISTED_FINDINGS } from '../register/limits.js';
@@ -43,6 +44,11 @@ export interface QuestionedFile {
   readonly isTable: boolean;
   readonly questions: readonly ImportQuestion[];
   readonly totals: readonly SeriesTotal[];
+  /** Only of a preview. `leftOut` names the columns and rows that are not read. */
+  readonly preview?: {
+    readonly curve: Curve | undefined;
+    readonly leftOut: readonly Explanation[];
+  };
 }
 
 /** A wrong unit affects every point of a file, and there may be thousands. */

@@ -16,6 +16,8 @@ import { listPoints, normalisePoint } from '../register/points.js';
 import { hideFolder, locateUploadFolder, readUpload, type Upload } from './uploads.js';
 
 const IMPORTS_PER_PAGE = 10;
+/** An archive may have thousands of files, of which nobody looks at each curve. */
+const MAX_CURVES = 20;
 
 /** The refusals of a fixed format that the order of dates or a time zone can settle. */
 const SETTLED_BY_CHOICE: readonly Reason[] = [
@@ -43,6 +45,8 @@ export interface DroppedFile {
   readonly isDirectionInName: boolean;
   readonly values: ValueCounts;
   readonly totals: Inspection['totals'];
+  /** One day's values; only for the first files of a preview. */
+  readonly curve?: Inspection['curve'];
   readonly days: number;
   readonly unknown: readonly UnknownPoint[];
   /** What was assumed, or else why the file was refused. */
@@ -89,13 +93,15 @@ function describeUpload(
         isTable || listCauses(why).some(({ reason }) => SETTLED_BY_CHOICE.includes(reason));
       return describe(name, { notes: [why], isRefused: true, isTable, hasChoice });
     }),
-    ...questioned.map(({ name, format, profile, isTable, questions, totals }) =>
+    ...questioned.map(({ name, format, profile, isTable, questions, totals, preview }) =>
       describe(name, {
         format: explainFormat(format),
         profile,
         isTable,
         isDirectionInName: format === 'Enedis',
         totals,
+        curve: preview?.curve,
+        notes: preview?.leftOut ?? [],
         questions: questions.map(({ kind, why }) => ({
           kind,
           why: omitFile(upload, why),
@@ -129,14 +135,16 @@ export function importUploads(
   uploads: readonly Upload[],
   { only, ...options }: ImportOptions,
 ): DroppedFile[] {
-  let count = 0;
+  let [count, curves] = [0, 0];
   return uploads.flatMap((upload, place) => {
     const result = importFiles(register, [upload.path], {
       ...options,
       only: only && locateUploadFolder(upload) + only,
       onProgress: () => onProgress?.('files', count, ++count + uploads.length - place - 1),
     });
-    return describeUpload(result, upload, place);
+    return describeUpload(result, upload, place).map((file) =>
+      file.curve && ++curves > MAX_CURVES ? { ...file, curve: undefined } : file,
+    );
   });
 }
 

@@ -115,7 +115,7 @@ export const dataRoutes = {
     },
   }),
   data_preview: defineQuery({
-    summary: 'Shows the format, totals and questions of files of meter data, and stores nothing.',
+    summary: 'Shows the format, totals, questions and one day of meter files, and stores nothing.',
     scope: 'data',
     params: z.strictObject({ uploads: z.array(uploadId).min(1).max(MAX_INTERVAL_FILES) }),
     isLong: true,

@@ -16,7 +16,7 @@ import { AssignSheet, FormatSheet, PointSheet } from './fixes.js';
 import { MappingSheet } from './mappingSheet.js';
 import { grade, importAgain, importReady, isWaiting, type Outcome } from './outcomes.js';
 import { findUpload, listReady, outcomes, previewDropped, type Reading } from './outcomes.js';
-import { formatKwh } from './totals.js';
+import { Curve, describeCurve, formatKwh } from './totals.js';
 
 const words = selectWords(consolePart, 'dataDrop');
 
@@ -170,7 +170,25 @@ function Summary({ outcome }: { readonly outcome: Outcome }): JSX.Element {
   );
 }
 
-function FileOutcome({ outcome }: { readonly outcome: Outcome }): JSX.Element {
+interface OutcomeProps {
+  readonly outcome: Outcome;
+  /** Its curve is open from the start. */
+  readonly isFirst: boolean;
+}
+
+function DayPreview({ outcome, isFirst }: OutcomeProps): JSX.Element | null {
+  const [isOpen, setOpen] = useState(isFirst);
+  const { curve } = outcome;
+  if (!curve) return null;
+  return (
+    <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{describeCurve(curve)}</summary>
+      {isOpen && <Curve curve={curve} />}
+    </details>
+  );
+}
+
+function FileOutcome({ outcome, isFirst }: OutcomeProps): JSX.Element {
   const [open, setOpen] = useState<'reading' | 'point'>();
   const { isRefused, isTable, questions, unknown, isUnnamed } = outcome;
   const hasFix = (isRefused && outcome.hasChoice) || questions.some(({ isDoubt }) => isDoubt);
@@ -202,6 +220,7 @@ function FileOutcome({ outcome }: { readonly outcome: Outcome }): JSX.Element {
           {hasFix ? words().fix : words().reread}
         </button>
       )}
+      <DayPreview outcome={outcome} isFirst={isFirst} />
       {open === 'reading' && <ReadingSheet outcome={outcome} onClose={close} />}
       {open === 'point' && <PointSheet outcome={outcome} onClose={close} />}
     </li>
@@ -233,8 +252,8 @@ export function DataDrop(): JSX.Element {
       />
       <Notice of={action} />
       <ul class="rows outcomes" aria-live="polite">
-        {shown.map((outcome) => (
-          <FileOutcome key={outcome.key} outcome={outcome} />
+        {shown.map((outcome, i) => (
+          <FileOutcome key={outcome.key} outcome={outcome} isFirst={i === 0} />
         ))}
       </ul>
       {count > 0 && (
