@@ -130,11 +130,11 @@ test('only a trusted certificate is accepted', { skip: skip || VSFTPD_SKIP }, as
     [{ ...describeMailbox(mailbox), ...starttls }, mailbox, ftps],
     [describeFtps(ftps), ftps, mailbox],
   ] as const) {
-    assert.equal((await probe(register, given, password)).length, 1);
     for (const certificate of ['', other.certificate]) {
       const settings = sourceSettings.parse({ ...given, certificate });
       await assert.rejects(saveSource(register, { settings, password }), /is not trusted/);
     }
+    assert.equal((await probe(register, given, password)).length, 1);
   }
   assert.deepEqual(listSources(register), []);
 });

@@ -146,6 +146,9 @@ async function killDuringIntake(table: string, start: () => Promise<unknown>): P
   await site.start();
 }
 
+/** The FTPS server allows one login a minute, and a refusal soon after one has its own words. */
+const forgetLogin = (): void => clock.jumpTo(Date.now() + 4 * MINUTE_MS);
+
 function saveMailbox(id?: number) {
   passwords.push(mailbox.password);
   const form = { settings: describeMailbox(mailbox), password: mailbox.password };
@@ -218,6 +221,7 @@ test('a restore asks for the passwords, and then fetching goes on', { skip }, as
     (await site.call('attention', {})).find(({ kind }) => kind === 'sourcePasswords')?.count;
   assert.equal(await countLocked(), 2);
   await saveMailbox(1);
+  forgetLogin();
   await saveFtps(2);
   assert.equal(await countLocked(), undefined);
   await fetchAll(MAILBOX);
@@ -253,8 +257,10 @@ test('overlapping Swiss files arrive despite a kill and a changed password', { s
     writeFiles(ftps.folder, createWindow(first, true));
   };
   for (let first = MAY; first < JUNE; first += 3) if (first !== MAY + 9) publish(first);
+  forgetLogin();
   await killDuringIntake('inbox_marks', () => site.call('jobs_run', { name: FTPS }));
   ftps.setPassword('another folder secret');
+  forgetLogin();
   await assertRefusedLogin(FTPS);
   publish(MAY + 9);
   writeFiles(ftps.folder, { 'again.xml.gz': Object.values(createWindow(MAY))[0] ?? '' });

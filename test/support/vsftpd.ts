@@ -1,9 +1,12 @@
 // A real vsftpd on loopback that serves one folder for reading. Like the Swiss data hub, it demands
-// explicit TLS, and that each data connection reuses the TLS session of the control connection.
+// explicit TLS, and that each data connection reuses the TLS session of the control connection. It
+// also drops a connection after ten idle seconds, and refuses a second login within a minute.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { connect } from 'node:net';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { reservePort } from '../../operator/src/connection/tcpPorts.js';
 import { HOST, ServerFolder } from './serverFolder.js';
 
@@ -11,6 +14,8 @@ const PROGRAM = ['vsftpd', '/usr/sbin/vsftpd'].find(
   (name) => spawnSync(name, ['-v']).error === undefined,
 );
 export const VSFTPD_SKIP: string | false = PROGRAM === undefined && 'vsftpd is not installed';
+
+const LOGIN_GAP_MS = 60_000;
 
 export interface Vsftpd {
   readonly host: string;
@@ -27,6 +32,7 @@ export interface Vsftpd {
   readonly folder: string;
   /** Applies to every later connection. */
   setPassword(next: string): void;
+  countLogins(): { accepted: number; refused: number };
   stop(): Promise<void>;
 }
 
@@ -51,6 +57,9 @@ anon_world_readable_only=NO
 secure_email_list_enable=YES
 email_password_file=${path}/passwords
 delay_failed_login=0
+idle_session_timeout=10
+xferlog_enable=YES
+vsftpd_log_file=${path}/log
 ssl_enable=YES
 allow_anon_ssl=YES
 force_anon_logins_ssl=YES
@@ -72,27 +81,47 @@ const isGreeting = (port: number): Promise<boolean> =>
     socket.on('close', () => resolve(false));
   });
 
+/** The minute between logins passes by `Date.now`, so a test can skip it. */
 export async function startVsftpd(): Promise<Vsftpd> {
   assert.ok(PROGRAM, 'vsftpd is not installed: skip the test with VSFTPD_SKIP');
   const folder = new ServerFolder('vsftpd');
   const port = await reservePort();
-  let password = '';
-  const setPassword = (next: string): void => {
-    folder.write('passwords', `${next}\n`);
-    password = next;
-  };
-  setPassword(randomUUID());
+  let password: string = randomUUID();
+  folder.write('passwords', '');
+  const log = folder.write('log', '');
   const settings = folder.write('vsftpd.conf', formatSettings(folder.path, port));
+  const [certificate, files] = [await folder.createCertificate(), folder.createFolder('files')];
+  const stopServer = await folder.start([PROGRAM, settings], () => isGreeting(port));
+  const count = (text: string): number => readFileSync(log, 'utf8').split(text).length - 1;
+  let [accepted, connectedMs, loginMs] = [0, 0, Number.NEGATIVE_INFINITY];
+  // vsftpd has no rule about logins, so a relay takes the password away during the minute.
+  const relay = createServer((client) => {
+    if (count('OK LOGIN') > accepted) [accepted, loginMs] = [count('OK LOGIN'), connectedMs];
+    connectedMs = Date.now();
+    const isEarly = connectedMs - loginMs < LOGIN_GAP_MS;
+    folder.write('passwords', `${isEarly ? randomUUID() : password}\n`);
+    const server = connect(port, HOST);
+    client.pipe(server).pipe(client);
+    for (const socket of [client, server])
+      socket.unref().on('error', () => [client.destroy(), server.destroy()]);
+  });
+  await once(relay.listen(0, HOST).unref(), 'listening');
   return {
     host: HOST,
-    port,
+    port: (relay.address() as AddressInfo).port,
     user: 'ftp',
     get password() {
       return password;
     },
-    certificate: await folder.createCertificate(),
-    folder: folder.createFolder('files'),
-    setPassword,
-    stop: await folder.start([PROGRAM, settings], () => isGreeting(port)),
+    certificate,
+    folder: files,
+    setPassword(next) {
+      password = next;
+    },
+    countLogins: () => ({ accepted: count('OK LOGIN'), refused: count('FAIL LOGIN') }),
+    stop() {
+      relay.close();
+      return stopServer();
+    },
   };
 }

@@ -13,7 +13,8 @@ import {
   refuseSize,
   UNFINISHED,
 } from './folderFiles.js';
-import { MAX_DELIVERY_BYTES, SERVER_TIMEOUT_MS } from './limits.js';
+import { FtpsSession, findLoginWaitMs, readReplyCode } from './ftpsLogin.js';
+import { MAX_DELIVERY_BYTES } from './limits.js';
 import {
   type Access,
   createServerFields,
@@ -35,14 +36,12 @@ export const ftpsFolderSettings = z.strictObject({
 });
 type Settings = z.output<typeof ftpsFolderSettings>;
 
-const readCode = (error: unknown): unknown => (error as { code?: unknown }).code;
-
 /** Paths are relative to the source's folder. A subfolder that the server hides is left out. */
 async function listFiles(client: Client): Promise<FolderFile[]> {
   const [files, folders]: [FolderFile[], string[]] = [[], ['']];
   for (const folder of folders) {
     const entries = await client.list(folder).catch((error: unknown) => {
-      if (folder !== '' && readCode(error) === FILE_UNAVAILABLE) return [];
+      if (folder !== '' && readReplyCode(error) === FILE_UNAVAILABLE) return [];
       throw error;
     });
     for (const { name, size, rawModifiedAt, modifiedAt, isFile, isDirectory } of entries) {
@@ -67,7 +66,7 @@ async function download(client: Client, path: string): Promise<Uint8Array> {
     },
   });
   await client.downloadTo(sink, path).catch((error: unknown) => {
-    if (readCode(error) !== FILE_UNAVAILABLE) throw error;
+    if (readReplyCode(error) !== FILE_UNAVAILABLE) throw error;
     throw new ExplainedError('NOT_FOUND', explain('errors.inbox.fileWithheld'));
   });
   return Buffer.concat(chunks);
@@ -75,35 +74,30 @@ async function download(client: Client, path: string): Promise<Uint8Array> {
 
 async function* useFolder<Item>(
   settings: Settings,
-  { password }: Access,
+  { dir, password }: Access,
   work: (folder: Folder) => AsyncIterable<Item>,
 ): AsyncIterable<Item> {
-  const { host, port, user, directory } = settings;
-  // In the bundled program, a CommonJS library has only its default export.
-  const { Client } = (await import('basic-ftp')).default;
-  // A server must not send the data connection to another host.
-  const client = new Client(SERVER_TIMEOUT_MS, { allowSeparateTransferHost: false });
+  const { host, port } = settings;
+  const session = new FtpsSession(dir, { ...settings, password });
   try {
-    const secureOptions = settings.certificate === '' ? {} : { ca: settings.certificate };
-    await client.access({ host, port, user, password, secure: true, secureOptions });
-    if (directory !== '') await client.cd(directory);
     yield* work({
       maxBytes: MAX_DELIVERY_BYTES,
-      list: () => listFiles(client),
-      load: (path) => download(client, path),
+      list: () => session.run(listFiles),
+      load: (path) => session.run((client) => download(client, path)),
     });
   } catch (error) {
     throw explainServerFailure(error, { host, port, password }, (cause) => ({
       text: cause.message,
-      isLogin: readCode(cause) === NOT_LOGGED_IN,
+      isLogin: readReplyCode(cause) === NOT_LOGGED_IN,
     }));
   } finally {
-    client.close();
+    session.end();
   }
 }
 
 export const FTPS_FOLDER: SourceKind<Settings> = {
   describe: ({ user, host, directory }) => posix.join(`${user} (${host})`, directory),
+  findWaitMs: (settings, dir) => findLoginWaitMs(dir, settings),
   probe: (settings, access) =>
     Array.fromAsync(
       useFolder(settings, access, async function* (folder) {

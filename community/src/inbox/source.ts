@@ -35,6 +35,8 @@ export interface Access {
 export interface SourceKind<Settings> {
   /** Names the source in lists and approvals. */
   describe(settings: Settings): string;
+  /** How long a new connection would have to wait. `dir` is the community's folder. */
+  findWaitMs?(settings: Settings, dir: string): number;
   /** Connects, and says what is there. */
   probe(settings: Settings, access: Access): Promise<Explanation[]>;
   /** What has no mark yet, oldest first. The caller may stop at any point. */

@@ -77,6 +77,12 @@ function openAccess(register: Register, source: Omit<Source, 'label'>, given?: s
 export const openDeliveries = (register: Register, source: Source): AsyncIterable<Delivery> =>
   findKind(source.settings).deliver(source.settings, openAccess(register, source));
 
+/** When the source's server allows the next login; undefined if it does so now. */
+export function findNextLoginMs(register: Register, { settings }: Source): number | undefined {
+  const waitMs = findKind(settings).findWaitMs?.(settings, register.dir) ?? 0;
+  return waitMs > 0 ? register.now() + waitMs : undefined;
+}
+
 export interface SourceForm {
   /** Undefined for a new source. */
   readonly id?: number | undefined;

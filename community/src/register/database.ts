@@ -44,6 +44,7 @@ export const locateRegister = (dir: string) => ({
   passwords: join(dir, 'register', 'passwords.json'),
   inbox: join(dir, 'register', 'inbox'),
   jobs: join(dir, 'register', 'jobs.json'),
+  logins: join(dir, 'register', 'logins.json'),
   backupCopy: join(dir, 'register', 'backup.part'),
 });
 

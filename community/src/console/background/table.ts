@@ -7,7 +7,7 @@ import { continueApproval, isApprovalDue } from '../../approval/approve.js';
 import { keepUp } from '../../billing/runs.js';
 import { loadEda } from '../../eda/load.js';
 import { fetchSource } from '../../inbox/fetch.js';
-import { listSources, type Source, nameSource } from '../../inbox/sources.js';
+import { findNextLoginMs, listSources, type Source, nameSource } from '../../inbox/sources.js';
 import type { PrepareMail } from '../../mail/queue.js';
 import { readQueueStatus, sendQueued } from '../../mail/resume.js';
 import { checkNotMoved, requireCentreRole } from '../../neighbours/centreRole.js';
@@ -180,7 +180,10 @@ export function listJobs({
 }: Pick<Office, 'register' | 'config'>): BackgroundJob[] {
   const { waiting, pause } = readQueueStatus(register);
   return [
-    ...listSources(register).map(createSourceJob),
+    ...listSources(register).map((source) => ({
+      ...createSourceJob(source),
+      notBeforeMs: findNextLoginMs(register, source),
+    })),
     ...(findSettings(register) && findPriceSource(config) ? [PRICES] : []),
     ...(isApprovalDue(register) ? [APPROVAL] : []),
     ...(waiting > 0 ? [{ ...MAIL, notBeforeMs: pause?.untilMs }] : []),
