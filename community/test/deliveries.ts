@@ -13,6 +13,12 @@ const ZURICH = 'Europe/Zurich';
 const EDA_SCHEMAS = 'http://www.ebutilities.at/schemata/customerprocesses';
 const XML_DECLARATION = '<?xml version="1.0" encoding="UTF-8"?>';
 
+const SDAT_PRODUCTS = {
+  metered: '<rsm:ebIXCode>8716867000030</rsm:ebIXCode>',
+  shared: '<rsm:VSENationalCode>2404050010123</rsm:VSENationalCode>',
+  residual: '<rsm:VSENationalCode>2404050010124</rsm:VSENationalCode>',
+};
+
 interface Delivery {
   readonly direction: Direction;
   /** Whole Wh for each interval from local midnight on. Clock changes alter a day's count. */
@@ -36,6 +42,11 @@ export interface ConsumptionRecordOptions extends Delivery {
 export interface SdatE31Options extends Delivery {
   /** Such as 2026-04-01. */
   readonly firstDay: string;
+  /** By default all energy that was metered. */
+  readonly product?: keyof typeof SDAT_PRODUCTS;
+  /** The quality code of each value. */
+  readonly condition?: number;
+  readonly community?: string;
 }
 
 export interface SdatE66Options extends SdatE31Options {
@@ -134,12 +145,14 @@ interface SdatKind {
 function createSdat(options: SdatE31Options, kind: SdatKind): Buffer {
   const { direction, firstDay, values, createdMs, intervalMinutes = 15 } = options;
   const { name, version, type, subject, criteria = '' } = kind;
+  const { product = 'metered', condition, community = '109999-000001' } = options;
+  const quality = condition === undefined ? '' : `<rsm:Condition>${condition}</rsm:Condition>`;
   const startMs = findDayStart(ZURICH, parseDay(firstDay));
   const endMs = startMs + values.length * intervalMinutes * MINUTE_MS;
   const observations = values.map(
     (wh, index) =>
       `<rsm:Observation><rsm:Position><rsm:Sequence>${index + 1}</rsm:Sequence></rsm:Position>` +
-      `<rsm:Volume>${formatKwh(wh)}</rsm:Volume></rsm:Observation>`,
+      `<rsm:Volume>${formatKwh(wh)}</rsm:Volume>${quality}</rsm:Observation>`,
   );
   return Buffer.from(`${XML_DECLARATION}
 <rsm:${name}_${version} xmlns:rsm="http://www.strom.ch">
@@ -161,8 +174,9 @@ function createSdat(options: SdatE31Options, kind: SdatKind): Buffer {
 </rsm:Resolution>
 ${subject}
 <rsm:Product>
-<rsm:ID><rsm:ebIXCode>8716867000030</rsm:ebIXCode></rsm:ID><rsm:MeasureUnit>KWH</rsm:MeasureUnit>
+<rsm:ID>${SDAT_PRODUCTS[product]}</rsm:ID><rsm:MeasureUnit>KWH</rsm:MeasureUnit>
 </rsm:Product>${criteria}
+<rsm:Community><rsm:CommunityID>${community}</rsm:CommunityID></rsm:Community>
 ${observations.join('\n')}
 </rsm:MeteringData>
 </rsm:${name}_${version}>

@@ -109,7 +109,7 @@ export function register(program: Command): void {
     .option('--from <day>', 'first day of the first run; default: the first with values')
     .option('--date <day>', 'date of the invoices; default: today')
     .option('--allow-gaps', 'count missing values as 0')
-    .option('--allow-provisional', 'bill provisional and live values')
+    .option('--allow-provisional', 'bill provisional, live and unvalidated values')
     .option('--allow-differences', "bill shares that differ from the DSO's")
     .option('--allow-no-address', 'bill members who have no address')
     .option('--allow-unusual-prices', 'bill prices that look like a typing error')

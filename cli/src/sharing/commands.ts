@@ -195,6 +195,7 @@ const OUTCOMES: Readonly<Record<RunReport['outcome'], string>> = {
 export const FLAGS: Readonly<Record<string, string>> = {
   gap: '--allow-gaps',
   provisional: '--allow-provisional',
+  unvalidated: '--allow-provisional',
   difference: '--allow-differences',
   noAddress: '--allow-no-address',
   price: '--allow-unusual-prices',
@@ -255,7 +256,8 @@ export async function runClose(options: SubmitOptions & CloseOptions): Promise<v
       logCommand(register, 'billing_close', describeClose(options));
     const backupError = options.dryRun === true ? undefined : await backUp(register, options);
     const questions = closed.questions?.map(({ text }) => formatEnglish(text));
-    return { ...closed, questions, backupError };
+    const warnings = closed.warnings?.map(formatEnglish);
+    return { ...closed, questions, warnings, backupError };
   });
   printResult(report, options, () => {
     const { run, from, to, currency, invoices, sharedMicroKwh, totalCents, correctionCents } =
@@ -273,6 +275,7 @@ export async function runClose(options: SubmitOptions & CloseOptions): Promise<v
     printAdoptions(report.adopted ?? []);
     printFindings(report.findings);
     printDifferences(report.differences);
+    for (const warning of report.warnings ?? []) printLine(`Warning: ${warning}.`);
     for (const question of report.questions ?? []) printLine(`Check before closing: ${question}.`);
     if (report.previewHash !== undefined)
       printLine(`To close exactly this, add: --preview-hash ${report.previewHash}`);

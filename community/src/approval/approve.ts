@@ -73,6 +73,7 @@ function checkWish(register: Register, preview: ApprovalPreview, wish: ApprovalW
   const accepted: Partial<Record<CloseObstacle, boolean | undefined>> = {
     gap: wish.allowGaps,
     provisional: wish.allowProvisional,
+    unvalidated: wish.allowProvisional,
     difference: wish.allowDifferences,
   };
   const obstacle = preview.billing.obstacles.find((one) => accepted[one] !== true);

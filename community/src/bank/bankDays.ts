@@ -5,7 +5,7 @@ import { formatDay } from '../../../bills/src/sharing/calendar.js';
 const FIXED_HOLIDAYS = ['01-01', '05-01', '12-25', '12-26'];
 
 /** Lichtenberg's form of Gauss's rule; in days since 1970-01-01. */
-function computeEaster(year: number): number {
+export function computeEaster(year: number): number {
   const century = Math.floor(year / 100);
   const skippedLeapDays = Math.floor((3 * century + 3) / 4);
   const moonShift = 15 + skippedLeapDays - Math.floor((8 * century + 13) / 25);

@@ -25,9 +25,10 @@ export type MemberWarning = 'noName' | 'notRegistered' | 'noAddress' | 'noIban' 
 /** `noIban`: members are asked to pay. `noVatId`: the documents show VAT, or reverse it. */
 export type CommunityWarning = 'noAddress' | 'noCountry' | 'noIban' | 'noVatId';
 
-/** Why a close would be refused. The operator may accept the last three. */
+/** Why a close would be refused. The operator may accept the last four. */
 export type CloseObstacle =
-  'interrupted' | 'notOver' | 'earlierOpen' | 'noName' | 'gap' | 'provisional' | 'difference';
+  | ('interrupted' | 'notOver' | 'earlierOpen' | 'noName')
+  | ('gap' | 'provisional' | 'difference' | 'unvalidated');
 
 /** Amounts are gross. */
 export interface PreviewAmounts {
@@ -196,6 +197,7 @@ export function presentRehearsal(
       gap: findings.some(({ kind }) => kind === 'gap'),
       provisional: findings.some(({ kind }) => kind === 'provisional'),
       difference: differences.length > 0,
+      unvalidated: findings.some(({ kind }) => kind === 'unvalidated'),
     }),
   };
 }

@@ -18,7 +18,7 @@ export type FileKind = 'meters' | 'members' | 'prices' | 'bank';
 const MARKS: readonly (readonly [FileKind, RegExp])[] = [
   ['bank', /BkToCstmr|Cstmr(PmtStsRpt|DrctDbtInitn|CdtTrfInitn)|^:60F:/m],
   ['prices', /Publication_MarketDocument|"marketprice"/],
-  ['meters', /MSCONS:|ConsumptionRecord|ValidatedMeteredData|IntervalBlock|"interval_reading"/],
+  ['meters', /MSCONS:|ConsumptionRecord|MeteredData|IntervalBlock|"interval_reading"/],
 ];
 const PRICE = /\/ ?[kM]Wh|price|preis|prix|prijs|价/i;
 const AMOUNT = /betrag|amount|umsatz\b|montant|bedrag|import[eo]\b|haben|credit|金额|发生额|收入/i;

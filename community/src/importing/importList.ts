@@ -23,7 +23,8 @@ export interface ImportEntry {
 export const listSourceDays = (register: Register, source: number): number[] =>
   register
     .all<{ day: number }>(
-      'SELECT DISTINCT day FROM deliveries WHERE source = ? ORDER BY day',
+      `SELECT day FROM deliveries WHERE source = ?1
+       UNION SELECT day FROM dso_totals WHERE source = ?1 ORDER BY day`,
       source,
     )
     .map(({ day }) => day);

@@ -109,6 +109,12 @@ function eraseMember(register: Register, member: Member): string[] {
   const ofMember = 'point IN (SELECT point FROM points WHERE member = ?)';
   dropWithdrawn(register, ofMember, member.id);
   register.run(`DELETE FROM night_generation WHERE ${ofMember}`, member.id);
+  // The totals less the others' values would be the member's.
+  register.run(
+    `DELETE FROM dso_totals WHERE EXISTS (SELECT 1 FROM points WHERE member = ?
+       AND day BETWEEN coalesce(firstDay, day) AND coalesce(lastDay, day))`,
+    member.id,
+  );
   return [];
 }
 
@@ -132,9 +138,24 @@ ALTER TABLE new_sources RENAME TO sources;
 CREATE INDEX sources_by_hash ON sources (hash);
 `;
 
+/** A Swiss grid operator's totals of a community, by day. `data` is as in `deliveries`. */
+const DSO_TOTALS = `
+CREATE TABLE dso_totals (
+  day INTEGER NOT NULL, community TEXT NOT NULL, direction TEXT NOT NULL, quantity TEXT NOT NULL,
+  source INTEGER NOT NULL, versionMs INTEGER NOT NULL, data BLOB NOT NULL,
+  UNIQUE (day, community, direction, quantity, source)
+) STRICT;
+CREATE INDEX dso_totals_by_source ON dso_totals (source, day);
+`;
+
 export const IMPORT_TABLES: RegisterExtension = {
   name: 'imports',
-  migrations: [FIRST_SCHEMA, 'ALTER TABLE sources ADD COLUMN extract BLOB;', EQUAL_SOURCES],
+  migrations: [
+    FIRST_SCHEMA,
+    'ALTER TABLE sources ADD COLUMN extract BLOB;',
+    EQUAL_SOURCES,
+    DSO_TOTALS,
+  ],
   eraseMember,
   applyRetention(register, { valuesBeforeDay }) {
     register.run(
@@ -143,6 +164,7 @@ export const IMPORT_TABLES: RegisterExtension = {
       findLastClosedDay(register),
     );
     dropWithdrawn(register, 'firstDay < ?', valuesBeforeDay);
+    register.run('DELETE FROM dso_totals WHERE day < ?', valuesBeforeDay);
     register.run('DELETE FROM revised_days WHERE day < ?', valuesBeforeDay);
     register.run(
       `DELETE FROM night_generation WHERE NOT EXISTS

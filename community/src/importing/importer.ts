@@ -7,6 +7,7 @@ import {
   readIntervalBytes,
 } from '../../../formats/src/intervals/read.js';
 import { isOtherTable } from '../../../formats/src/intervals/recognise.js';
+import { isSdatTotals } from '../../../formats/src/intervals/sdat.js';
 import type { IntervalFile } from '../../../formats/src/intervals/series.js';
 import { type Inspection, inspectTable } from '../../../formats/src/intervals/inspect.js';
 import type { Profile } from '../../../formats/src/portal/mapping.js';
@@ -26,6 +27,7 @@ import {
   importFile,
 } from './importFile.js';
 import { type ImportAnswers, isDoubt, type QuestionedFile } from './importQuestions.js';
+import { importTotals } from './importTotals.js';
 import { listHolders, normalisePoint } from '../register/points.js';
 import { listSavedProfiles, parseProfileName } from './savedProfiles.js';
 import { readSettings, type Settings } from '../register/settings.js';
@@ -213,6 +215,8 @@ export class Importer {
     }
     if (known?.withdrawnMs !== undefined && !isNamed)
       return describeUntouched(name, known, explain('errors.meterImport.staysWithdrawn'));
+    if (isSdatTotals(bytes))
+      return importTotals(this.#register, { name, bytes }, { ...storing, hash, known });
     if (known === undefined || known.withdrawnMs !== undefined) return this.#readAnew(attempt);
     if (isNamed) return this.#readAgain(attempt, known, false);
     if (keepsReading && known.options !== readerOptions)

@@ -17,6 +17,7 @@ export function removeValues(
   const hadFirstShares = register.get(shares, ...values, findFirstShareDay(register)) !== undefined;
   register.run(`DELETE FROM deliveries WHERE ${own}`, ...values);
   register.run(`DELETE FROM night_generation WHERE ${own}`, ...values);
+  register.run('DELETE FROM dso_totals WHERE source = ?', source);
   if (hadFirstShares) reviseShareDay(register);
 }
 

@@ -7,6 +7,7 @@ import { MAX_BANK_STATEMENT_BYTES } from '../../../core/src/limits.js';
 import { hasRememberedLayout } from '../../../formats/src/bank/openExport.js';
 import { attempt, omitFileName } from '../../../formats/src/files/fileError.js';
 import type { DataFile } from '../../../formats/src/intervals/read.js';
+import { SDAT_TOTALS } from '../../../formats/src/intervals/sdat.js';
 import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
 import { findPoint } from '../../../formats/src/portal/points.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
@@ -52,8 +53,6 @@ export interface Readers {
 const MAX_NAMED_POINTS = 5;
 /** Covering letters, logos and signatures. */
 const NO_DATA = /\.(pdf|html?|png|jpe?g|gif|svg|p7s|asc|sig|ics|vcf)$/i;
-/** The totals (E31) that accompany the values of Swiss grid operators. */
-const SWISS_TOTALS = /<(\w+:)?AggregatedMeteredData/;
 const START_BYTES = 4096;
 
 const readStart = ({ bytes }: DataFile): string =>
@@ -158,6 +157,9 @@ function judgeValues(register: Register, outcome: Exclude<Outcome, { error: unkn
     return { ...wait('meters', explain('errors.inbox.questioned', { questioned })), dependsOnName };
   }
   const { unknown, naming, format, notes, totals } = outcome;
+  // Such totals are not those of a validated month.
+  if (format === SDAT_TOTALS && outcome.source === undefined)
+    return { state: 'ignored', kind: 'other' };
   const dependsOnName = namesPoint || naming === 'fileName' || format === 'Enedis';
   const imported = { state: 'imported', kind: 'meters', dependsOnName } as const;
   const isErased = notes.some(({ reason }) => reason === 'errors.meterImport.erasedValues');
@@ -192,8 +194,7 @@ export function importDelivered(register: Register, file: DataFile, readers: Rea
   if (outcome !== undefined && !('error' in outcome))
     if (!('questions' in outcome) || kind === 'meters' || kind === undefined)
       return judgeValues(register, outcome);
-  if (NO_DATA.test(file.name) || SWISS_TOTALS.test(readStart(file)))
-    return { state: 'ignored', kind: 'other' };
+  if (NO_DATA.test(file.name)) return { state: 'ignored', kind: 'other' };
   if (kind === 'bank') return readStatement(register, file, readers);
   if (mentionsErased(register, file)) return ERASED;
   if (kind === 'prices' || kind === 'members')

@@ -34,8 +34,8 @@ export interface ShareDifference {
 /** All that was found of one kind at one meter. */
 export interface BillingFinding {
   /** `estimated` is of prepaid markets; docs/operators/sharing.md explains the others. */
-  readonly kind: FindingKind | 'estimated';
-  /** The holder's `id` and name. `exposed` has no holder and no point. */
+  readonly kind: FindingKind | 'estimated' | 'zero' | 'totals' | 'unvalidated';
+  /** The holder's `id` and name. `exposed`, `totals` and `unvalidated` have no holder or point. */
   readonly member: number | undefined;
   readonly name: string;
   readonly point: string;
@@ -44,6 +44,8 @@ export interface BillingFinding {
   readonly from: string;
   readonly to: string;
   readonly intervals: number;
+  /** The details of `zero`, `totals` and `unvalidated`. */
+  readonly text?: Explanation;
 }
 
 export interface Rehearsal {

@@ -101,7 +101,11 @@ async function readRegisters(node: Caller, home: Home, settled: Settled): Promis
   });
 }
 
-export type HomeMembership = Membership & { readonly home: Home };
+export interface HomeMembership extends Membership {
+  readonly home: Home;
+  /** What was settled on each day of the span. */
+  readonly daySums: readonly Pick<Sum, 'periods' | 'importWh' | 'exportWh'>[];
+}
 
 /** In the order of the books' members. */
 export async function readMemberships(
@@ -131,6 +135,7 @@ export async function readMemberships(
     starts.push(times.startMs);
     all.push({
       home,
+      daySums: sums.map(({ periods, importWh, exportWh }) => ({ periods, importWh, exportWh })),
       from: formatDay(first),
       to: formatDay(last),
       feeDays,

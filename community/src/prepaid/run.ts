@@ -1,4 +1,6 @@
 // A billing run of a prepaid market: the chain's books of some days, issued as documents.
+import { largest } from '../../../core/src/amount.js';
+import { DIRECTIONS } from '../../../core/src/sharing.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import { findLocalDay, formatDay } from '../../../bills/src/sharing/calendar.js';
 import { toldBy } from '../../../bills/src/statement/known.js';
@@ -9,6 +11,7 @@ import type { Office } from '../register/office.js';
 import { completeDrafts, type Issued, saveRunDocuments } from '../invoices/issue.js';
 import { issueLetters } from '../letters/issue.js';
 import type { BillingFinding, Rehearsal } from '../invoices/rehearsal.js';
+import { listZeroFindings, type MeterRegister } from '../invoices/zeroDays.js';
 import { noteReplacements } from '../invoices/replacements.js';
 import { listDocumentRuns, takeSeries } from '../invoices/runTable.js';
 import { type CloseConsent, checkConsent } from '../invoices/closeChecks.js';
@@ -29,7 +32,7 @@ import { readMeterBook } from '../members/meterBook.js';
 import { findToday, readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findPrepaidRunEnd } from '../register/memberFacts.js';
-import { addMember, listMembers } from '../register/members.js';
+import { addMember, listMembers, type Member } from '../register/members.js';
 import { type Books, collectBooks } from './collect.js';
 import { findUnconfirmed, type RunConfirmation } from './confirmation.js';
 import { draftDocuments } from './documents.js';
@@ -111,6 +114,23 @@ async function collectRun(
   return { run, firstDay, lastDay, isOver, community, memberships, unconfirmed };
 }
 
+/** A day of which half or less was settled, as on moving in, shows nothing about the meter. */
+function listRegisters(
+  { home, daySums }: HomeMembership,
+  { id: member, name }: Member,
+  firstDay: number,
+): MeterRegister[] {
+  const most = daySums.reduce((max, { periods }) => largest(max, periods), 0n);
+  return DIRECTIONS.map((direction) => {
+    const days = daySums.flatMap(({ periods, importWh, exportWh }, i) => {
+      const energy = direction === 'consumption' ? importWh : exportWh;
+      const day = [firstDay + i, { energy, intervals: Number(periods) }] as const;
+      return 2n * periods > most ? [day] : [];
+    });
+    return { member, name, point: home.number, direction, days: new Map(days) };
+  });
+}
+
 /** Inside a transaction, because a home that the register lacks becomes a member. */
 function issueRun(register: Register, collected: Collected, day: number): Rehearsal {
   const { run, memberships } = collected;
@@ -126,6 +146,7 @@ function issueRun(register: Register, collected: Collected, day: number): Rehear
   const members = new Map(listMembers(register).map((member) => [member.account, member]));
   const issued: Issued[] = [];
   const findings: BillingFinding[] = [];
+  const registers: MeterRegister[] = [];
   const newMembers: number[] = [];
   for (const membership of memberships) {
     const { home, from, to, days } = membership;
@@ -134,6 +155,7 @@ function issueRun(register: Register, collected: Collected, day: number): Rehear
     if (!members.has(home.account)) newMembers.push(known.id);
     const { member, terms } = selectVat(register, { ...known, name: known.name || home.name }, to);
     recordHomeDays(register, member.id, membership.feeDays);
+    registers.push(...listRegisters(membership, member, collected.firstDay));
     const drafts = draftDocuments(issuing, { ...membership, ...common, member, terms, takeNumber });
     if (drafts.length === 0) continue;
     const who = { member, isCorrection: false };
@@ -150,6 +172,10 @@ function issueRun(register: Register, collected: Collected, day: number): Rehear
         intervals: home.quality.substituted,
       });
   }
+  // The estimates for a silent meter may be zeros too, and have their own finding.
+  const estimated = new Map(findings.map(({ member, intervals }) => [member, intervals]));
+  const zeros = listZeroFindings(registers, { zone: own.zone, firstDay: collected.firstDay });
+  findings.push(...zeros.filter((one) => one.intervals > (estimated.get(one.member) ?? 0)));
   const fees = draftFees(issuing, { ...collected, takeNumber, earlier: issued });
   fees.record();
   const noted = noteReplacements(register, collected.lastDay, fees.issued);

@@ -28,6 +28,7 @@ import {
 } from '../register/points.js';
 import { isRevised } from '../importing/removeValues.js';
 import { readFirstKeptDay } from '../register/settings.js';
+import { SDAT_TOTALS } from '../../../formats/src/intervals/sdat.js';
 import { findKeptHash, listSources } from '../register/sources.js';
 import { LIVE_SOURCE, readDay } from '../register/values.js';
 import { findDoubleMeters } from './auditMeters.js';
@@ -352,8 +353,10 @@ async function auditRun(audit: Auditing, run: Run, onProgress?: OnProgress): Pro
 
 function auditSources(audit: Auditing, onProgress?: OnProgress): void {
   const { register } = audit.books;
+  // Totals are never billed.
   const sources = listSources(register).filter(
-    ({ withdrawnMs, isStored }) => withdrawnMs === undefined || isStored === 1,
+    ({ withdrawnMs, isStored, format }) =>
+      (withdrawnMs === undefined || isStored === 1) && format !== SDAT_TOTALS,
   );
   const stored = sources.filter((source) => findKeptHash(source) !== undefined);
   for (const [i, source] of stored.entries()) {

@@ -46,8 +46,10 @@ import {
   publishRun,
   refuseOtherBooks,
 } from './publishRun.js';
+import { inspectSwissMonths } from './swissTotals.js';
 import { findFirstOpenDay } from './tables.js';
 import { mayWithhold } from './withheld.js';
+import { listZeroMeters } from './zeroMeters.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { type Adoption, findAdoption } from '../invoices/adoptions.js';
@@ -97,6 +99,8 @@ export interface RunReport {
   readonly fees?: RunReport['invoices'];
   readonly findings: readonly Finding[];
   readonly differences: readonly ShareDifference[];
+  /** About meters that read zero, and about a Swiss month's validation and totals. */
+  readonly warnings?: readonly Explanation[];
   /** These two are of a dry run. */
   readonly previewHash?: string;
   readonly questions?: readonly Question[];
@@ -171,6 +175,27 @@ function checkDifferences(differences: readonly ShareDifference[], options: Clos
     explain('errors.sharing.otherShares', { differences: named, remedies }),
     { findings: 'difference', causes: causes.join(' ') },
   );
+}
+
+/** Returns the run's `warnings`. Throws CHECK_FAILED for unvalidated values, unless allowed. */
+function checkValues(
+  register: Register,
+  span: Pick<Run, 'firstDay' | 'lastDay'>,
+  { allowProvisional, dryRun }: CloseOptions,
+): Pick<RunReport, 'warnings'> {
+  const findings = inspectSwissMonths(register, span);
+  const questions = findings.flatMap(({ text }) => text ?? []);
+  if (findings.some(({ kind }) => kind === 'unvalidated') && !allowProvisional && !dryRun)
+    throw new ExplainedError(
+      'CHECK_FAILED',
+      explain('errors.invoices.unconfirmed', { questions }),
+      {
+        findings: 'unvalidated',
+      },
+    );
+  const zeros = listZeroMeters(register, span).flatMap(({ text }) => text ?? []);
+  const warnings = [...questions, ...zeros];
+  return warnings.length > 0 ? { warnings } : {};
 }
 
 /** Throws NOT_FOUND where there is nothing to bill, and USAGE. */
@@ -284,6 +309,7 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
     },
   };
   const freeze = (): RunReport => {
+    const warned = closed === undefined && checkValues(register, span, options);
     const series = takeSeries(register, { isNewRun: closed === undefined });
     const frozen = freezeWithDocuments(register, {
       ...plan,
@@ -300,10 +326,10 @@ async function freezeNext(books: Books, actor: Actor, options: CloseOptions, las
     frozen.record();
     if (closed !== undefined) markMailsUncertain(register, run);
     const outcome = options.dryRun === true ? 'dry-run' : 'closed';
-    const documents = issued.flatMap((one) => one.documents);
     return {
       ...reportRun(books, listRuns(register).at(-1) as Run, outcome),
-      ...reportFees(documents),
+      ...reportFees(issued.flatMap((one) => one.documents)),
+      ...warned,
       findings,
       differences,
       ...(options.dryRun === true && {

@@ -16,7 +16,9 @@ import { listUnpublished } from './fetchedPrices.js';
 import type { RunPlan } from './freeze.js';
 import { listRuns } from './frozen.js';
 import { listUnexplainedSeals } from './lostSeals.js';
+import { inspectSwissMonths } from './swissTotals.js';
 import { mayWithhold } from './withheld.js';
+import { listZeroMeters } from './zeroMeters.js';
 
 const DATE_CHARS = 10;
 /** What a freeze writes. It takes seconds, for which a preview must not lock the register. */
@@ -69,6 +71,8 @@ export async function rehearseRun(
     // Days whose values cannot have arrived yet would only be reported as gaps.
     const knownDay = Math.max(firstDay, listValueDays(register).at(-1) ?? firstDay);
     const lastDay = isOver ? askedDay : Math.min(askedDay, knownDay);
+    const span = { firstDay, lastDay };
+    const ofValues = [...inspectSwissMonths(register, span), ...listZeroMeters(register, span)];
     const { findings, differences, issued, doubts } = freezeWithDocuments(register, {
       run: listRuns(register).length + 1,
       firstDay,
@@ -90,7 +94,7 @@ export async function rehearseRun(
       doubts,
       currency: settings.currency,
       newMembers: [],
-      findings: groupFindings(register, findings),
+      findings: [...groupFindings(register, findings), ...ofValues],
       differences,
     };
   });

@@ -13,7 +13,7 @@ import { parseJson } from './json.js';
 import { isEdifact, readMscons } from './mscons.js';
 import { isNem12, readNem12 } from './nem12.js';
 import { isPlainTable, readPlainTable } from './plain.js';
-import { isSdat, readSdatBlock } from './sdat.js';
+import { isSdat, readSdatBlock, SDAT_VALUES } from './sdat.js';
 import { readTableSeries } from './readTable.js';
 import type { IntervalFile } from './series.js';
 import { listTables, type OpenText, openText, type Table } from '../table/open.js';
@@ -147,7 +147,8 @@ function readXml(into: Collector, text: string): string {
     readSdatBlock(into, element, top);
     return true;
   });
-  if (isSdat(root)) return 'SDAT-CH E66';
+  if (isSdat(root)) return SDAT_VALUES;
+  if (/^AggregatedMeteredData/.test(root.name)) into.refuse(explain('errors.intervals.onlyTotals'));
   if (root.name === 'ConsumptionRecord') {
     readEdaXml(into, root);
     return 'EDA XML';

@@ -50,6 +50,8 @@ async function inspectMonth(office: Office): Promise<MonthNews | undefined> {
     const { preview } = await rehearseApproval(office, next.to);
     const [obstacle] = preview.billing.obstacles;
     if (obstacle === undefined) return { ...next, preview };
+    // It is the last obstacle, and ends by itself.
+    if (obstacle === 'unvalidated') return undefined;
     const wait = explain('errors.approval.obstacle', { obstacle });
     return isLate ? { ...next, preview, wait } : undefined;
   } catch (error) {

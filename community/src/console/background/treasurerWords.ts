@@ -60,6 +60,7 @@ function listFindings(billing: BillingPreview, language: Language): string[] {
   const kinds: Partial<Record<string, string>> = words.findings;
   return [
     ...billing.questions.map(({ text }) => toSentence(text, language)),
+    ...billing.findings.flatMap(({ text }) => (text ? toSentence(text, language) : [])),
     ...prices.map(({ side }) => words.unusualPrice({ side })),
     ...amounts.map(({ name, side, beforeCents, nowCents }) => {
       const change = { side, before: format(beforeCents), now: format(nowCents) };

@@ -38,7 +38,10 @@ const span = {
 export const closeOptions = {
   date: day.optional().describe('The date of the documents. Default: today.'),
   allowGaps: z.boolean().optional().describe('Closes despite the obstacle `gap`: missing values.'),
-  allowProvisional: z.boolean().optional().describe('Closes despite the obstacle `provisional`.'),
+  allowProvisional: z
+    .boolean()
+    .optional()
+    .describe('Closes despite the obstacles `provisional` and `unvalidated`.'),
   allowDifferences: z
     .boolean()
     .optional()

@@ -20,8 +20,8 @@ function explainWait(
   obstacle: Preview['obstacles'][number],
   status: Status,
 ): Explanation | undefined {
-  if (obstacle === 'gap' || obstacle === 'provisional' || obstacle === 'difference')
-    return undefined;
+  if (obstacle === 'gap' || obstacle === 'provisional') return undefined;
+  if (obstacle === 'difference' || obstacle === 'unvalidated') return undefined;
   if (obstacle !== 'notOver') return explain(`errors.billing.waits.${obstacle}`);
   return explain('errors.billing.waits.notOver', { day: status.next?.to ?? '' });
 }
@@ -40,7 +40,7 @@ const submit =
       to,
       date: values.date || undefined,
       allowGaps: 'gap' in values,
-      allowProvisional: 'provisional' in values,
+      allowProvisional: 'provisional' in values || 'unvalidated' in values,
       allowDifferences: 'difference' in values,
     };
     const postsLetters = 'postsLetters' in values;
@@ -77,6 +77,7 @@ export function ClosePart({ approval, status, checkAgain }: CloseProps): JSX.Ele
   const consents = {
     gap: words().allowGaps,
     provisional: words().allowProvisional,
+    unvalidated: words().allowUnvalidated,
     difference: words().allowDifferences,
   };
   return (

@@ -1,10 +1,12 @@
 // What closing the open month would issue, and what the operator should put right first.
 import type { JSX } from 'preact';
+import type { Explanation } from '../../../../../messages/src/explanation.js';
 import { language } from '../../../show/language.js';
 import { energy } from '../../../show/numbers.js';
 import { hrefOf } from '../../../source/route.js';
 import { download, type ResultOf } from '../../kit/api.js';
 import { type Column, Table } from '../../kit/controls.js';
+import { Explained } from '../../kit/explained.js';
 import { formatCents, formatDate } from '../../kit/format.js';
 import { useAction } from '../../kit/hooks.js';
 import { Notice } from '../../kit/notice.js';
@@ -32,6 +34,7 @@ export function joinNames(names: readonly string[], count = names.length): strin
 interface Remark {
   readonly text: string;
   readonly names: readonly string[];
+  readonly details?: readonly Explanation[];
   /** Where the treasurer puts it right. A remark without one needs no decision. */
   readonly view: 'settings' | 'data' | 'members' | undefined;
   readonly member?: number | undefined;
@@ -47,9 +50,11 @@ const FINDING_VIEWS: Readonly<Record<string, Remark['view']>> = {
 function listRemarks({ findings, rows, communityWarnings, defects }: Preview): Remark[] {
   const text = words();
   const ofData = [...new Set(findings.map(({ kind }) => kind))].flatMap((kind): Remark[] => {
-    const names = findings.filter((one) => one.kind === kind).map(({ name }) => name);
+    const found = findings.filter((one) => one.kind === kind);
+    const details = found.flatMap((one) => one.text ?? []);
+    const names = found.flatMap((one) => (one.text || !one.name ? [] : one.name));
     const view = kind in FINDING_VIEWS ? FINDING_VIEWS[kind] : 'data';
-    return [{ text: text.findings[kind], names: [...new Set(names)].filter(Boolean), view }];
+    return [{ text: text.findings[kind], names: [...new Set(names)], details, view }];
   });
   const ofMembers = [...new Set(rows.flatMap(({ warnings }) => warnings))].map((kind): Remark => {
     const found = rows.filter(({ warnings }) => warnings.includes(kind));
@@ -72,11 +77,16 @@ function listRemarks({ findings, rows, communityWarnings, defects }: Preview): R
 
 const BUTTONS = { settings: 'toSettings', data: 'toData', members: 'toMembers' } as const;
 
-const renderRemark = ({ text, names, view, member }: Remark): JSX.Element => (
+const renderRemark = ({ text, names, details = [], view, member }: Remark): JSX.Element => (
   <li key={text}>
     <span>
       {text}
-      <small class="quiet below">{joinNames(names)}</small>
+      {details.map((detail) => (
+        <small class="quiet below" key={JSON.stringify(detail)}>
+          <Explained text={detail} />
+        </small>
+      ))}
+      {details.length === 0 && <small class="quiet below">{joinNames(names)}</small>}
     </span>
     {view && (
       <a class="button soft" href={hrefOf(view, member === undefined ? [] : [String(member)])}>
