@@ -263,6 +263,17 @@ test('a damaged row reaches neither the backup nor the neighbours', async () => 
   assert.equal(listMembers(rotten.site.register)[6]?.address, 'Side Road 7a');
 });
 
+for (const at of [18, 47])
+  test(`damage to byte ${at} of the register's header does not reach the backup`, async () => {
+    const { register, office } = await rotten.start();
+    await backUpNow();
+    register.emptyLog();
+    flipBit(database, at);
+    await assert.rejects(saveContinuous(office, { what: 'changes' }), /register is damaged/);
+    await rotten.restore();
+    rotten.addMember('Later');
+  });
+
 test('a restore passes over a register that a damaged page has reached', async () => {
   const { register, office } = await rotten.start();
   await backUpNow();

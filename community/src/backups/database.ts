@@ -6,6 +6,7 @@ import { relative } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import type { Chunks } from '../../../node/src/backup/chunks.js';
 import { hashChunk, type StoredFile } from '../../../node/src/backup/manifest.js';
+import { refuseDamaged } from '../register/checksums.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { REGISTER_BUSY_MS } from '../register/limits.js';
 
@@ -13,6 +14,8 @@ import { REGISTER_BUSY_MS } from '../register/limits.js';
 const CHUNK_BYTES = 32 * 1024;
 /** The header has a counter and a random salt, which change whenever the log restarts. */
 const LOG_HEADER_BYTES = 32;
+const WRITE_VERSION_AT = 18;
+const WAL_VERSION = 2;
 /** SQLite restarts a log of this size at the next write anyway. */
 const MAX_LOG_BYTES = 4_000_000;
 
@@ -119,7 +122,11 @@ const storeSnapshot = (register: Register, storing: Storing): StoredDatabase | u
     if (log !== undefined && before !== undefined && kept !== undefined && chunks.hasAll([kept]))
       return { files: [kept, log], isLogOnly: true };
     check();
-    const file = chunks.storeChunks(name, readChunks(findSqliteDescriptor(database)));
+    const descriptor = findSqliteDescriptor(database);
+    // With a higher write version, SQLite would pass every check, and refuse every change.
+    if (readAt(descriptor, WRITE_VERSION_AT, 1)[0] !== WAL_VERSION)
+      throw refuseDamaged(register, 'header');
+    const file = chunks.storeChunks(name, readChunks(descriptor));
     return { files: log === undefined ? [file] : [file, log], isLogOnly: false };
   });
 

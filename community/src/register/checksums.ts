@@ -72,7 +72,7 @@ export function createChecksums(register: Register): void {
     register.run(`UPDATE ${CHECKSUMS} SET sum = ? WHERE id = ?`, sumRows(register, name), id);
 }
 
-const refuse = ({ dir }: Register, message: string): ExplainedError =>
+export const refuseDamaged = ({ dir }: Register, message: string): ExplainedError =>
   new ExplainedError(
     'FILE_FORMAT',
     explain('errors.register.damaged', { path: locateRegister(dir).database, message }),
@@ -94,12 +94,12 @@ export function checkRows(register: Register): void {
   const changed =
     kept.find(({ name, definition }) => definitions.get(name) !== definition) ??
     kept.find(({ name, sum }) => sum !== undefined && sumRows(register, name) !== BigInt(sum));
-  if (changed !== undefined) throw refuse(register, `checksum of ${changed.name}`);
+  if (changed !== undefined) throw refuseDamaged(register, `checksum of ${changed.name}`);
 }
 
 function checkStructure(register: Register, pragma: 'quick_check' | 'integrity_check'): void {
   const message = register.get<Record<string, string>>(`PRAGMA ${pragma}(1)`)?.[pragma] ?? '';
-  if (message !== 'ok') throw refuse(register, message);
+  if (message !== 'ok') throw refuseDamaged(register, message);
 }
 
 /** A connection that has been open for a while would read its own cache instead of the disk. */

@@ -328,7 +328,8 @@ export class Register {
       const path = this.#path;
       if (/^SQLITE_(BUSY|LOCKED)/.test(code))
         throw new ExplainedError('NOT_READY', explain('errors.register.busy', { path }));
-      if (/^SQLITE_(CORRUPT|NOTADB)/.test(code))
+      // A damaged format number in the header has no code of its own.
+      if (/^SQLITE_(CORRUPT|NOTADB)/.test(code) || message === 'unsupported file format')
         throw new ExplainedError(
           'FILE_FORMAT',
           explain('errors.register.damaged', { path, message }),
