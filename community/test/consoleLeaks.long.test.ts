@@ -135,7 +135,7 @@ test('only the listed actions work without the password', () => {
     data_deleteProfile data_downloadProfile data_import data_withdraw
     eda_dismiss eda_requestList fees_setMembership fees_withdrawLine
     inbox_dismiss inbox_download inbox_removeSource inbox_rereadSource jobs_run
-    mail_resend mail_send mail_stop mail_test members_exportList members_invite
+    mail_resend mail_resume mail_send mail_stop mail_test members_exportList members_invite
     members_issueLink members_revokeLink members_setSupplier members_withdrawInvitation
     neighbours_withdraw notices_markTold notices_send
     points_reconcile reminders_pdf reminders_print reminders_send

@@ -16,7 +16,7 @@ import { useRegister } from '../src/office/openRegister.js';
 import { locateRegister } from '../src/register/database.js';
 import { readMailSettings, writeMailSettings } from '../src/register/mailSettings.js';
 import { createDay, startCommunity } from './billedCommunity.js';
-import { refuse, startProvider } from './provider.js';
+import { refuse, refuseOverQuota, startProvider } from './provider.js';
 
 const RUN = { run: 1 };
 
@@ -49,7 +49,8 @@ test("platform-mail-limit: a provider's limit pauses sending, and refuses nobody
   assert.deepEqual([listStates(), provider.signIns], ['mailed,mailed,waiting,waiting', 1]);
   assert.match(readPause(), /sending limit is reached.*450/);
   assert.deepEqual(listUnsent(register), [], 'queued letters need nobody');
-  provider.overLimit = refuse(550, '5.4.5 Daily user sending limit exceeded for m2@example.org');
+  provider.overLimit = () =>
+    refuse(550, '5.4.5 Daily user sending limit exceeded for m2@example.org');
   assert.equal((await resume()).left, 2);
   assert.match(readPause(), /sending limit is reached.*5\.4\.5[^@]*$/);
   provider.perHour = 3;
@@ -78,6 +79,69 @@ test('a mailbox that defers its mail holds up no other, and is given up at last'
   assert.equal((await resume()).left, 1);
   assert.equal(readQueueStatus(register).isStalled, true);
   assert.deepEqual([(await resume()).failed, listStates()], [1, 'mailed,mailed,failed,mailed']);
+});
+
+test('equal refusals pause the queue, whatever their words, down to the last letter', async (t) => {
+  for (const limitsAt of ['DATA', 'RCPT'] as const) {
+    const { office, provider, listStates, readPause, resume } = await start(t);
+    Object.assign(provider, { perHour: 1, limitsAt, overLimit: refuseOverQuota });
+    const { error, ...counts } = await sendRun(office, RUN);
+    assert.deepEqual(counts, { mailed: 1, failed: 0, uncertain: 0, left: 2 });
+    assert.match(readPause(), /without blaming an address.*554 5\.7\.0[^@]*$/);
+    provider.perHour = 2;
+    assert.deepEqual([(await resume()).left, listStates()], [1, 'mailed,mailed,mailed,waiting']);
+    provider.perHour = 3;
+    assert.deepEqual([(await resume()).mailed, provider.got.length], [1, 3]);
+  }
+});
+
+test('a quota that ends between two mails fails neither', async (t) => {
+  const { office, provider, resume } = await start(t);
+  Object.assign(provider, { perHour: 0, limitsAt: 'DATA', overLimit: refuseOverQuota });
+  await sendRun(office, RUN);
+  provider.scan = async () => {
+    if (provider.attempts > 4) provider.perHour = 3;
+  };
+  const { mailed, failed } = await resume();
+  assert.deepEqual([mailed, failed, (await resume()).mailed], [2, 0, 1]);
+});
+
+test('a quota that meets only the last letter lets it wait, but not for ever', async (t) => {
+  const { register, office, provider, listStates, resume } = await start(t);
+  Object.assign(provider, { perHour: 2, limitsAt: 'DATA', overLimit: refuseOverQuota });
+  assert.equal((await sendRun(office, RUN)).left, 1);
+  register.run("UPDATE meta SET value = json_set(value, '$.count', 53) WHERE name = 'mailPause'");
+  assert.deepEqual([(await resume()).failed, listStates()], [1, 'mailed,mailed,mailed,failed']);
+});
+
+test('refusals that are about addresses fail their letters, and pause nothing', async (t) => {
+  const unexplained = refuse(550, 'Requested action not taken');
+  const cases = [
+    [[1, 2, 3], refuse(550, '5.1.1 Rejected'), 'failed,failed,failed,failed'],
+    [[2, 3], refuse(550, 'No such user here'), 'mailed,mailed,failed,failed'],
+    [[1, 2], unexplained, 'failed,failed,failed,mailed'],
+    [[3], unexplained, 'mailed,mailed,mailed,failed'],
+  ] as const;
+  for (const [members, refusal, states] of cases) {
+    const { register, office, provider, listStates } = await start(t);
+    for (const id of members) provider.refusals.set(`m${id}@example.org`, refusal);
+    const { failed, left } = await sendRun(office, RUN);
+    assert.deepEqual(
+      [failed, left, listStates(), provider.attempts],
+      [members.length, 0, states, 3],
+    );
+    assert.equal(readQueueStatus(register).waiting, 0);
+  }
+});
+
+test('a refused sender is blamed on no recipient', async (t) => {
+  const { register, office, provider, listStates, readPause, resume } = await start(t);
+  writeMailSettings(register, { ...provider.settings, from: 'other@example.org' });
+  assert.deepEqual([(await sendRun(office, RUN)).left, provider.attempts], [3, 1]);
+  assert.equal(listStates(), 'waiting,waiting,waiting,waiting');
+  assert.match(readPause(), /refuses the sender’s address.*553 5\.7\.1/);
+  writeMailSettings(register, provider.settings);
+  assert.equal((await resume()).mailed, 3);
 });
 
 test('only a connection that is lost after the mail makes it uncertain', async (t) => {

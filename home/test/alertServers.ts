@@ -21,17 +21,21 @@ export interface Taken<T> {
 export const closed = (server: { close(done: () => void): unknown }): Promise<void> =>
   new Promise((resolve) => server.close(() => resolve()));
 
-/** Mails as they came over the wire. */
-export async function mailServer(options: SMTPServerOptions): Promise<Taken<string>> {
+/** Mails as they came over the wire. `judge` can refuse one after its last line. */
+export async function mailServer(
+  options: SMTPServerOptions,
+  judge?: (recipients: string[]) => Promise<Error | undefined> | Error | undefined,
+): Promise<Taken<string>> {
   const got: string[] = [];
   const server = new SMTPServer({
     ...options,
-    onData(stream, _session, done) {
+    onData(stream, { envelope }, done) {
       const parts: Buffer[] = [];
       stream.on('data', (part: Buffer) => parts.push(part));
-      stream.on('end', () => {
-        got.push(Buffer.concat(parts).toString());
-        done();
+      stream.on('end', async () => {
+        const refusal = judge && (await judge(envelope.rcptTo.map(({ address }) => address)));
+        if (refusal === undefined) got.push(Buffer.concat(parts).toString());
+        done(refusal);
       });
     },
   });

@@ -15,6 +15,11 @@ const MAX_PASSES = 40;
 
 const readStatus = ({ site }: Books) => site.call('approval_status', {});
 
+async function runWhenDue(books: Books, job: { name: string; nextMs: number }): Promise<void> {
+  books.waitUntil(job.nextMs);
+  await books.post.readSent(() => books.site.call('jobs_run', { name: job.name }));
+}
+
 /** Does what the console's scheduler would do for the queue and the approval. */
 async function runJobs(books: Books, whileWaiting?: () => Promise<void>): Promise<void> {
   const { site, post } = books;
@@ -25,8 +30,9 @@ async function runJobs(books: Books, whileWaiting?: () => Promise<void>): Promis
     if (job.kind === 'mail') await whileWaiting?.();
     for (const { kind } of site.register.all<{ kind: string }>('SELECT kind FROM mail_queue'))
       count(`waits of a queued ${kind}`);
-    books.waitUntil(job.nextMs);
-    await post.readSent(() => site.call('jobs_run', { name: job.name }));
+    // The treasurer does not wait for the end of the first pause.
+    if (pass === 0 && job.kind === 'mail') await post.readSent(() => site.call('mail_resume', {}));
+    else await runWhenDue(books, job);
   }
   assert.fail('the mail queue never ends');
 }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import type { ResultOf } from '../../community/src/console/routeTable.js';
 import type { MockBank, MockOrder } from '../../community/test/mockBank.js';
+import { refuse, refuseOverQuota } from '../../community/test/provider.js';
 import {
   type Announced,
   readAccount,
@@ -58,11 +59,15 @@ class Quota {
   size = Infinity;
   left = Infinity;
   untilMs = 0;
+  /** A web host's quota has a permanent code, and comes after the mail's last line. */
+  isPermanent = false;
+  #refusals = 0;
 
-  take(): Error | undefined {
+  take(address: string): Error | undefined {
     if (Date.now() >= this.untilMs) [this.left, this.untilMs] = [this.size, Date.now() + QUOTA_MS];
     if (this.left-- > 0) return undefined;
-    return Object.assign(new Error('4.7.1 Too many messages'), { responseCode: 450 });
+    if (this.isPermanent) return refuseOverQuota(address, ++this.#refusals);
+    return refuse(450, '4.7.1 Too many messages');
   }
 }
 
@@ -83,11 +88,14 @@ export class Post {
 
   static async open(books: Books): Promise<Post> {
     const quota = new Quota();
-    const server = await mailServer({
-      authOptional: true,
-      disableReverseLookup: true,
-      onRcptTo: (_address, _session, done) => done(quota.take()),
-    });
+    const server = await mailServer(
+      {
+        authOptional: true,
+        disableReverseLookup: true,
+        onRcptTo: ({ address }, _, done) => done(quota.isPermanent ? null : quota.take(address)),
+      },
+      (recipients) => (quota.isPermanent ? quota.take(`${recipients}`) : undefined),
+    );
     const port = Number(server.address.split(':')[1]);
     const settings = { host: '127.0.0.1', port, from: 'office@example.org' };
     await books.site.call('mail_setSettings', { ...settings, security: 'none' });
@@ -98,9 +106,10 @@ export class Post {
     [this.#books, this.#server, this.#quota] = [books, server, quota];
   }
 
-  /** The server takes `left` mails now, and `size` in each later window. */
+  /** The server takes `left` mails now, and `size` in each later window. An odd one uses 554. */
   limit(size: number, left = size): void {
-    Object.assign(this.#quota, { size, left, untilMs: Date.now() + QUOTA_MS });
+    const isPermanent = size % 2 === 1;
+    Object.assign(this.#quota, { size, left, isPermanent, untilMs: Date.now() + QUOTA_MS });
     this.#received ??= new Set();
   }
 

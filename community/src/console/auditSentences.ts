@@ -84,6 +84,7 @@ const DETAILS: Readonly<Record<Exclude<Action, 'unknown'>, RegExp>> = {
   mail_setSettings: /^(?<server>.*)$/,
   mail_setTexts: /^$/,
   mail_stop: /^$/,
+  mail_resume: /^$/,
   mail_test: /^$/,
   mail_send: /^run (?<run>\d+)(?:, (?<again>again))?$/,
   mail_resend: /^(?<number>.+)$/,

@@ -34,6 +34,7 @@ const LEAVES_MACHINE: ReadonlySet<string> = new Set([
   'billing_reissue',
   'billing_zip',
   'mail_resend',
+  'mail_resume',
   'mail_send',
   'reminders_print',
   'reminders_send',

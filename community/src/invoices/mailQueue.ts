@@ -34,13 +34,18 @@ const pauseSchema = z.object({
   untilMs: z.number(),
   /** The pauses since the server last accepted a mail, this one included. */
   count: z.number(),
-  /** `limit`: the provider's. `recipient`: one mailbox. `server`: any other fault. */
-  cause: z.enum(['limit', 'recipient', 'server']),
+  /**
+   * `limit`: the provider's. `recipient`: one mailbox. `sender`: the community's address.
+   * `refusal`: a permanent one that blames neither address. `server`: any other fault.
+   */
+  cause: z.enum(['limit', 'recipient', 'sender', 'refusal', 'server']),
   /** The server's words, without mail addresses. */
   reply: z.string(),
 });
 export type MailPause = Readonly<z.infer<typeof pauseSchema>>;
 export const PAUSE_META = defineMeta('mailPause', pauseSchema);
+/** The refusal that has last paused the queue. It is kept until the queue is empty. */
+export const REFUSAL_META = defineMeta('mailRefusal', z.string());
 
 /** Inside the caller's transaction. A mail that is queued already moves to the end. */
 export function queueMail(register: Register, { kind, member, item, isForced }: NewMail): void {
@@ -71,4 +76,5 @@ export function countQueued(register: Register, run?: number): number {
 export function clearQueue(register: Register): void {
   register.run('DELETE FROM mail_queue');
   register.writeMeta(PAUSE_META, null);
+  register.writeMeta(REFUSAL_META, null);
 }

@@ -1,13 +1,15 @@
-// Sends queued mails, and pauses while the mail server defers them. A mail leaves the queue in the
-// transaction that records its attempt, so none leaves twice (docs/operators/invoices.md).
+// Sends queued mails, and pauses while the mail server defers them or refuses them all alike. A
+// mail leaves the queue in the transaction that records its attempt, so none leaves twice
+// (docs/operators/invoices.md).
 import { MINUTE_MS } from '../../../core/src/time.js';
 import {
+  clearQueue,
   countQueued,
   listQueued,
-  type MailPause,
   type NewMail,
   PAUSE_META,
   queueMail,
+  REFUSAL_META,
   takeMail,
 } from '../invoices/mailQueue.js';
 import { readCommunity } from '../register/community.js';
@@ -49,39 +51,81 @@ const LONGEST_PAUSE_MINUTES = 60;
 const MAX_PAUSES = 53;
 /** So many deferred recipients in a row show that the limit is the provider's. */
 const MAX_DEFERRALS = 2;
+/** So many members in a row with an equal refusal end the pass. Two may have wrong addresses. */
+const MAX_EQUAL_REFUSALS = 3;
+
+interface Tried {
+  readonly mail: NewMail;
+  readonly prepared: Attempt;
+  readonly delivery: Delivery;
+}
+
+const isGivenUp = (register: Register): boolean =>
+  (register.readMeta(PAUSE_META)?.count ?? 0) >= MAX_PAUSES;
 
 async function attempt(
   { register, mailer }: { readonly register: Register; readonly mailer: Mailer },
   mail: NewMail,
   prepare: PrepareMail,
-): Promise<Delivery | undefined> {
+): Promise<Tried | undefined> {
   const prepared = await prepare(mail).catch((error: unknown) => {
     // A mail that cannot be prepared must not stand before the others next time.
     register.transact(() => takeMail(register, mail) && queueMail(register, mail));
     throw error;
   });
   const message = register.transact(() => takeMail(register, mail) && prepared?.begin());
-  if (!message) return undefined;
+  if (!message || !prepared) return undefined;
   const sent = await mailer.send(message);
   return register.transact(() => {
-    const isGivenUp =
-      sent.state === 'deferred' &&
-      sent.cause === 'recipient' &&
-      (register.readMeta(PAUSE_META)?.count ?? 0) >= MAX_PAUSES;
-    const delivery: Delivery = isGivenUp ? { ...sent, state: 'failed' } : sent;
-    prepared?.end(delivery);
+    const isLast = sent.state === 'deferred' && sent.cause === 'recipient' && isGivenUp(register);
+    const delivery: Delivery = isLast ? { ...sent, state: 'failed' } : sent;
+    prepared.end(delivery);
     if (delivery.state === 'deferred') queueMail(register, mail);
     // The next mailbox gets its own two days, so a provider that blocks all refuses nobody else.
-    if (delivery.state === 'mailed' || isGivenUp) register.writeMeta(PAUSE_META, null);
-    return delivery;
+    if (delivery.state === 'mailed' || isLast) register.writeMeta(PAUSE_META, null);
+    return { mail, prepared, delivery };
   });
 }
 
-function pauseQueue(register: Register, cause: MailPause['cause'], message: string): void {
+/** Records the refusals of queued mails as their own. They wait until then, also over a crash. */
+function failMails(register: Register, refused: readonly Tried[]): void {
+  register.transact(() => {
+    for (const { mail, prepared, delivery } of refused)
+      if (takeMail(register, mail) && prepared.begin())
+        prepared.end({ ...delivery, state: 'failed' });
+  });
+}
+
+/** How many members have got the same refusal as `one`. */
+function countEqual(refused: readonly Tried[], { delivery }: Tried): number {
+  const equal = refused.filter(
+    (other) => other.delivery.refusal?.signature === delivery.refusal?.signature,
+  );
+  return new Set(equal.map(({ mail }) => mail.member)).size;
+}
+
+/** A refusal that has paused the queue before stays a quota, even if that lets a mail through. */
+const isNew = (register: Register, { delivery }: Tried): boolean =>
+  delivery.refusal?.signature !== register.readMeta(REFUSAL_META);
+
+/**
+ * No mail has followed the last refusals of a pass. One that a single member has got is theirs if
+ * it is new and answered their address, or has lasted two days. Any other may be a quota.
+ */
+function selectOwnRefusals(register: Register, refused: readonly Tried[]): Tried[] {
+  return refused.filter((one) => {
+    const isOwn =
+      (one.delivery.refusal?.isOfAddress && isNew(register, one)) || isGivenUp(register);
+    return isOwn && countEqual(refused, one) === 1;
+  });
+}
+
+function pauseQueue(register: Register, { cause, message, refusal }: Delivery): void {
   const count = (register.readMeta(PAUSE_META)?.count ?? 0) + 1;
   const untilMs = register.now() + (PAUSE_MINUTES[count - 1] ?? LONGEST_PAUSE_MINUTES) * MINUTE_MS;
   const reply = message.replace(/\S+@\S+/g, '…');
   register.writeMeta(PAUSE_META, { untilMs, count, cause, reply });
+  if (refusal) register.writeMeta(REFUSAL_META, refusal.signature);
 }
 
 interface Pass {
@@ -91,30 +135,57 @@ interface Pass {
   readonly hasTime?: () => boolean;
 }
 
+/** Returns the delivery that calls for a pause, if there is one. */
+async function sendEach(
+  { register, onProgress, mailer }: QueueOffice & { readonly mailer: Mailer },
+  pass: Pass,
+  report: { -readonly [Key in keyof SendReport]: SendReport[Key] },
+): Promise<Delivery | undefined> {
+  const mails = pass.listMails();
+  report.left = mails.length;
+  /** The refusals without a clear cause since the server last accepted a mail. */
+  const refused: Tried[] = [];
+  const fail = (own: readonly Tried[]): void => {
+    if (own.length > 0) failMails(register, own);
+    report.failed += own.length;
+    report.left -= own.length;
+  };
+  let [deferrals, deferred]: [number, Delivery | undefined] = [0, undefined];
+  for (const [done, mail] of mails.entries()) {
+    const tried = await attempt({ register, mailer }, mail, pass.prepare);
+    onProgress?.('sending mails', done + 1, mails.length);
+    if (tried?.delivery.state !== 'deferred') report.left--;
+    if (tried === undefined) continue;
+    const { delivery } = tried;
+    if (delivery.state !== 'deferred') report[delivery.state]++;
+    report.error = delivery.message || report.error;
+    if (delivery.cause === 'refusal') {
+      refused.push(tried);
+      if (countEqual(refused, tried) >= MAX_EQUAL_REFUSALS) return delivery;
+      continue;
+    }
+    if (delivery.cause !== 'recipient') return delivery;
+    if (delivery.state === 'mailed') fail(refused.splice(0).filter((one) => isNew(register, one)));
+    deferrals = delivery.state === 'deferred' ? deferrals + 1 : 0;
+    if (deferrals >= MAX_DEFERRALS) return { ...delivery, cause: 'limit' };
+    if (deferrals > 0) deferred = delivery;
+    const isSettled = deferrals + refused.length === 0;
+    if (pass.hasTime?.() === false && isSettled && done + 1 < mails.length) return undefined;
+  }
+  const own = selectOwnRefusals(register, refused);
+  fail(own);
+  return refused.findLast((one) => !own.includes(one))?.delivery ?? deferred;
+}
+
 async function sendMails(office: QueueOffice, pass: Pass): Promise<SendReport> {
   const { register, onProgress } = office;
   const mailer = await openMailer(readMailSettings(register), readCommunity(register));
   try {
-    const mails = pass.listMails();
-    const report = { ...NOTHING_SENT, left: mails.length };
-    let [deferrals, stop]: [number, Delivery | undefined] = [0, undefined];
-    for (const [done, mail] of mails.entries()) {
-      const delivery = await attempt({ register, mailer }, mail, pass.prepare);
-      onProgress?.('sending mails', done + 1, mails.length);
-      if (delivery?.state !== 'deferred') report.left--;
-      if (delivery === undefined) continue;
-      if (delivery.state !== 'deferred') report[delivery.state]++;
-      report.error = delivery.message || report.error;
-      deferrals = delivery.state === 'deferred' ? deferrals + 1 : 0;
-      if (delivery.state === 'deferred' || delivery.cause !== 'recipient') stop = delivery;
-      if (delivery.cause !== 'recipient' || deferrals >= MAX_DEFERRALS) break;
-      if (pass.hasTime?.() === false && deferrals === 0 && done + 1 < mails.length) return report;
-    }
-    const isLimit = deferrals >= MAX_DEFERRALS && stop?.cause === 'recipient';
+    const report = { ...NOTHING_SENT };
+    const stop = await sendEach({ register, onProgress, mailer }, pass, report);
     register.transact(() => {
-      if (countQueued(register) === 0) register.writeMeta(PAUSE_META, null);
-      else if (stop !== undefined)
-        pauseQueue(register, isLimit ? 'limit' : stop.cause, stop.message);
+      if (countQueued(register) === 0) clearQueue(register);
+      else if (stop !== undefined) pauseQueue(register, stop);
     });
     return report;
   } finally {

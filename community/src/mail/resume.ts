@@ -47,6 +47,6 @@ export function readQueueStatus(register: Register): QueueStatus {
       untilMs,
       why: explain('errors.mail.paused', { cause, reply }),
     },
-    isStalled: count >= STALLED_PAUSES || (cause === 'server' && count > 1),
+    isStalled: count >= STALLED_PAUSES || ((cause === 'server' || cause === 'sender') && count > 1),
   };
 }

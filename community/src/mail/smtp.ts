@@ -28,8 +28,15 @@ export interface Delivery {
   readonly state: 'mailed' | 'failed' | 'uncertain' | 'deferred';
   /** An SMTP code or an error code. The server's own words may contain an address. */
   readonly reason: string;
-  /** Other mails are worth sending only if this is `recipient`. */
+  /** Other mails are worth sending only if this is `recipient` or `refusal`. */
   readonly cause: MailPause['cause'];
+  /** With the cause `refusal`. Only the fate of other mails shows whether it is about this one. */
+  readonly refusal?: {
+    /** The command and its codes, without the words, which may quote an address or a queue id. */
+    readonly signature: string;
+    /** Whether it was the answer to the recipient's address. */
+    readonly isOfAddress: boolean;
+  };
   readonly message: string;
 }
 
@@ -57,11 +64,34 @@ const CLOSING = 421;
 /** Some providers report a sender's quota with a permanent code, as Gmail does with 550 5.4.5. */
 const SENDING_LIMIT =
   /\b5\.4\.5\b|\b(send(ing)?|rate|daily|hourly) (limit|quota)|too many (messages|e?-?mails)/i;
+/** The enhanced status code of RFC 3463 follows the reply code. */
+const STATUS = /^\d{3}[ -]#?([45]\.\d{1,3}\.\d{1,3})\b/;
+/** Postfix and Exim refuse a sender only in their answer to the recipient. */
+const BAD_SENDER = /\b[45]\.1\.[78]\b|\bsender (address rejected|verify failed)/i;
+/** A wrong, moved, disabled or full mailbox, and a domain that takes no mail (RFC 7505). */
+const BAD_MAILBOX_STATUS = /^5\.(1\.([1-46]|10)|2\.[12])$/;
+/** For servers that give no such status. */
+const BAD_MAILBOX = /no such (user|mailbox)|user unknown|unknown user|unroute?able address/i;
 
 const toOneLine = (text: string): string => text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim();
 
 const isTemporary = ({ responseCode = 0, response = '' }: SmtpError): boolean =>
   (responseCode >= 400 && responseCode < 500) || SENDING_LIMIT.test(response);
+
+/** Of a permanent refusal of a mail. Web hosts and Microsoft 365 report their quotas this way. */
+function judgeRefusal(error: SmtpError, reason: string): Omit<Delivery, 'message'> {
+  const { responseCode, command, response = '' } = error;
+  const [isOfAddress, status = ''] = [command === 'RCPT TO', STATUS.exec(response)?.[1]];
+  // After the mail's last line, a full mailbox (5.2.2) can be the sender's own.
+  const isBadMailbox =
+    (BAD_MAILBOX_STATUS.test(status) && (isOfAddress || status.startsWith('5.1.'))) ||
+    (isOfAddress && BAD_MAILBOX.test(response));
+  // Nodemailer refuses a malformed address itself.
+  if (isBadMailbox || responseCode === undefined)
+    return { state: 'failed', reason, cause: 'recipient' };
+  const refusal = { signature: `${command} ${reason} ${status}`, isOfAddress };
+  return { state: 'deferred', reason, cause: 'refusal', refusal };
+}
 
 /** Once the mail was handed over, only a refusal shows that it has not left. */
 function judgeFailure(error: SmtpError, isHandedOver: boolean): Omit<Delivery, 'message'> {
@@ -69,8 +99,10 @@ function judgeFailure(error: SmtpError, isHandedOver: boolean): Omit<Delivery, '
   const reason = String(responseCode ?? code ?? '');
   if (isHandedOver && (responseCode ?? 0) < 400)
     return { state: 'uncertain', reason, cause: 'server' };
+  if (BAD_SENDER.test(response) && !SENDING_LIMIT.test(response))
+    return { state: 'deferred', reason, cause: 'sender' };
   const isOfMail = code === 'EMESSAGE' || (code === 'EENVELOPE' && command !== 'MAIL FROM');
-  if (isOfMail && !isTemporary(error)) return { state: 'failed', reason, cause: 'recipient' };
+  if (isOfMail && !isTemporary(error)) return judgeRefusal(error, reason);
   if (isOfMail && responseCode !== CLOSING && !SENDING_LIMIT.test(response))
     return { state: 'deferred', reason, cause: 'recipient' };
   return { state: 'deferred', reason, cause: isTemporary(error) ? 'limit' : 'server' };

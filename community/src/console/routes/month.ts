@@ -7,7 +7,8 @@ import { APPROVAL_META } from '../../invoices/approvalState.js';
 import { readQueueStatus } from '../../mail/resume.js';
 import { editNodeFile } from '../../office/nodeFile.js';
 import { findPriceSource, forgetFetched } from '../../sharing/fetchedPrices.js';
-import { listJobRows, runNamedJob, tryJobs } from '../background/schedule.js';
+import { listJobRows, runIfListed, runNamedJob, tryJobs } from '../background/schedule.js';
+import { writeJobState } from '../jobStates.js';
 import { defineAction, defineQuery } from '../route.js';
 import { closeOptions } from './billing.js';
 import { indexName, SHARING_PRICE } from './fields.js';
@@ -88,13 +89,16 @@ export const monthRoutes = {
     needsPassword: true,
     describe: describeClose,
     async run(office, wish) {
+      // The failure of an earlier approval says nothing about this one.
+      writeJobState(office.register, 'approval', { nextMs: 0 });
       const closed = await approveRun(office, wish);
       if (closed.backupError === undefined) await tryJobs(office, ['approval', 'mail', 'approval']);
       return { run: closed.run };
     },
   }),
   approval_status: defineQuery({
-    summary: 'Says what the mail queue holds, and which bank files of an approval are due.',
+    summary:
+      'Says what the mail queue holds, which bank files are due, and what failed or was cut off.',
     scope: 'billing',
     params: noParams,
     run: (office) => ({
@@ -105,6 +109,18 @@ export const monthRoutes = {
         (kind === 'approval' || kind === 'mail') && failingSinceMs && result ? [result] : [],
       ),
     }),
+  }),
+  mail_resume: defineAction({
+    summary: 'Tries the queued mails now, without waiting for the end of a pause.',
+    scope: 'billing',
+    params: noParams,
+    isLong: true,
+    describe: () => '',
+    async run(office) {
+      await runIfListed(office, 'mail');
+      await tryJobs(office, ['approval']);
+      return { queue: readQueueStatus(office.register) };
+    },
   }),
   mail_stop: defineAction({
     summary: 'Empties the mail queue, and makes no further bank file for the last approval.',

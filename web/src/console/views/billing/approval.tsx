@@ -61,7 +61,7 @@ export function ApprovalProgress(): JSX.Element | null {
   const action = useAction();
   if (data === undefined) return null;
   const [{ isUnderWay, queue, files, failures }, words] = [data, approvalWords()];
-  const isBusy = isUnderWay || queue.waiting > 0;
+  const isBusy = isUnderWay || queue.waiting + failures.length > 0;
   if (!isBusy && files.length === 0) return null;
   const save: Work = async (onProgress) => {
     for (const { id } of files) await download('bank_file_download', { id }, onProgress);
@@ -93,6 +93,13 @@ export function ApprovalProgress(): JSX.Element | null {
             text={words.download({ count: files.length })}
             work={save}
             isMain
+          />
+        )}
+        {queue.waiting > 0 && (queue.pause || failures.length > 0) && (
+          <Button
+            action={action}
+            text={words.resume}
+            work={(onProgress) => call('mail_resume', {}, onProgress)}
           />
         )}
         {isBusy && <Button action={action} text={words.stop} work={() => call('mail_stop', {})} />}
