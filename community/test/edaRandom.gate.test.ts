@@ -18,7 +18,8 @@ import { saveDelivery } from '../src/register/values.js';
 import { EdaRegister, START } from './edaRegister.js';
 import { namePoint } from './mockGrid.js';
 
-const POINTS = [1, 2].map(namePoint);
+/** The second one has a prefix that is no grid operator's id, and no direction in the lists. */
+const POINTS = [namePoint(1), namePoint(2).replace('9999', '9990')] as const;
 const DAYS = 30;
 const TABLES = ['points', 'eda_pending', 'eda_requests', 'eda_replays'];
 type Mode = 'ordered' | 'shuffled' | 'lost';
@@ -58,7 +59,9 @@ class History {
   async ask(form: RequestForm, mayBeLost = true): Promise<void> {
     const { register, grid } = this.site;
     const before = TABLES.map((table) => register.all<object>(`SELECT * FROM ${table}`));
-    queueRequests(register, [form]);
+    const gridOperator = this.site.findRow(form.point).question?.gridOperators[0];
+    if (gridOperator) seen.add('question');
+    queueRequests(register, [{ ...form, gridOperator }]);
     const isSent = (await this.site.send()) > 0;
     this.busy.set(form.point, isSent ? grid.today : grid.today + 1);
     seen.add(`${form.kind} ${isSent ? 'at once' : 'later'}`);
@@ -119,7 +122,8 @@ class History {
     const last = grid.participations.findLast((one) => one.point === point);
     if ((this.busy.get(point) ?? 0) >= grid.today) return;
     if (grid.applications.has(point)) {
-      if (random.chance(0.2)) return grid.decline(point, 172);
+      const name = grid.today % 2 === 0 ? 'ZUSTIMMUNG_ECON' : 'ABLEHNUNG_ECON';
+      if (random.chance(0.2)) return grid.decline(point, 172, name);
       grid.consent(point);
       this.owners.set(grid.participations.at(-1)?.consent ?? '', this.applicants.get(point));
     } else if (last === undefined || last.last < grid.today) await this.register(point);
@@ -132,6 +136,8 @@ class History {
 
   async play(): Promise<unknown> {
     const [{ site }, random] = [this, this.#random];
+    site.grid.prefixes.push('AT009990');
+    site.grid.withoutDirection.add(POINTS[1]);
     await site.requestList();
     for (let day = START; day < START + DAYS + 2; day++) {
       site.goTo(day);
@@ -188,6 +194,6 @@ for (const { seed: first, count, isFixed } of listRuns(4))
     if (isFixed)
       assert.equal(
         [...seen].sort().join(),
-        'again,end at once,entered,factor at once,factor later,register at once,successor',
+        'again,end at once,entered,factor at once,factor later,question,register at once,successor',
       );
   });

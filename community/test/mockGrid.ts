@@ -51,6 +51,12 @@ const read = (xml: string, name: string): string =>
   new RegExp(`<(?:\\w+:)?${name}>([^<]*)<`).exec(xml)?.[1] ?? assert.fail(`${name} in ${xml}`);
 const readDay = (xml: string, name: string): number => parseDay(read(xml, name).slice(0, 10));
 
+/** Public holidays would add a day or two, so this is the strictest reading of the rule. */
+function findThirtiethWorkingDay(today: number): number {
+  const isWeekday = (day: number): boolean => new Date(day * 86_400_000).getUTCDay() % 6 !== 0;
+  return Array.from({ length: 42 }, (_, i) => today + 1 + i).findLast(isWeekday) ?? today;
+}
+
 export class MockGrid {
   readonly participations: Participation[] = [];
   /** The registrations that wait for a consent, by point. */
@@ -60,6 +66,12 @@ export class MockGrid {
   readonly requests: (Message & { readonly ms: number })[] = [];
   /** By `POINT DAY`: what the daily delivery does in place of sending measured values. */
   readonly faults = new Map<string, 'missing' | 'provisional'>();
+  /** The codes with which the receipt of a point's registration warns of an obstacle. */
+  readonly hints = new Map<string, number[]>();
+  /** The points whose entries in a list lack `EnergyDirection`, which the schema allows. */
+  readonly withoutDirection = new Set<string>();
+  /** How the numbers of its points begin. Some grid operators also act for smaller ones. */
+  readonly prefixes = ['AT009999'];
   intervalMinutes = 60;
   #count = 0;
   readonly #send: (message: Message) => void;
@@ -104,8 +116,9 @@ export class MockGrid {
     this.#list('ABSCHLUSS_ECON', `AT009999C${++this.#count}`, [one]);
   }
 
-  decline(point: string, code: number): void {
-    this.#notify('ABLEHNUNG_ECON', this.applications.get(point) ?? assert.fail(), { point, code });
+  /** Some grid operators report a member's refusal or silence as `ZUSTIMMUNG_ECON`. */
+  decline(point: string, code: number, name = 'ABLEHNUNG_ECON'): void {
+    this.#notify(name, this.applications.get(point) ?? assert.fail(), { point, code });
     this.applications.delete(point);
   }
 
@@ -187,8 +200,11 @@ export class MockGrid {
       percent,
     };
     const isDated =
-      first > this.today && first <= this.today + 42 && readDay(xml, 'ProcessDate') === this.today;
-    const code = refusal ?? (this.find(point, first) ? 156 : isDated ? 99 : 82);
+      first > this.today &&
+      first <= findThirtiethWorkingDay(this.today) &&
+      readDay(xml, 'ProcessDate') === this.today;
+    const isOwn = this.prefixes.some((prefix) => point.startsWith(prefix));
+    const code = refusal ?? (!isOwn ? 56 : this.find(point, first) ? 156 : isDated ? 99 : 82);
     if (code === 99) this.applications.set(point, application);
     this.#notify(code === 99 ? 'ANTWORT_ECON' : 'ABLEHNUNG_ECON', application, { point, code });
   }
@@ -198,7 +214,8 @@ export class MockGrid {
     const one = this.participations.find(
       (other) => other.consent === consent && other.point === point,
     );
-    const code = refusal ?? (one === undefined ? 187 : last < this.today ? 82 : 176);
+    const isDated = last >= this.today && last <= findThirtiethWorkingDay(this.today);
+    const code = refusal ?? (one === undefined ? 187 : isDated ? 176 : 82);
     if (one && code === 176) one.last = Math.min(one.last, last);
     const name = code === 176 ? 'ANTWORT_CCMS' : 'ABLEHNUNG_CCMS';
     this.#notify(name, { conversation, requestId: 'NONE' }, { point, code, consent });
@@ -273,7 +290,9 @@ export class MockGrid {
     const data =
       (consent ? tag('ConsentId', consent) : '') +
       tag('MeteringPoint', point) +
-      tag('ResponseCode', code);
+      ((code === 99 && this.hints.get(point)) || [code])
+        .map((one) => tag('ResponseCode', one))
+        .join('');
     const url =
       code === 99 ? tag('PortalApprovalURL', `https://portal.example.org/${requestId}`) : '';
     this.#write(
@@ -298,7 +317,7 @@ export class MockGrid {
         const data = Object.entries({
           DateFrom: formatDay(from),
           DateTo: formatDay(to),
-          EnergyDirection: direction.toUpperCase(),
+          ...(!this.withoutDirection.has(point) && { EnergyDirection: direction.toUpperCase() }),
           ECPartFact: percent,
           DataType: 'EnergyCommunityRegistration',
           DateActivate: formatDay(first),

@@ -25,10 +25,12 @@ export const talkToGrid: Step = async ({ site, members }, random) => {
       points: [{ ...blank, id: point, direction: 'consumption' }],
     });
     await site.call('eda_adopt', { points: [{ point }] });
-    await site.call('eda_request', { requests: [{ point, kind: 'register' }] });
+    await site.call('eda_request', {
+      requests: [{ point, kind: 'register', gridOperator: 'AT009999' }],
+    });
     await exchange();
     assert.equal((await site.call('member_consents', {}, id)).consents.length, 1);
-    eda.grid.decline(point, random.pick([172, 173]));
+    eda.grid.decline(point, random.pick([172, 173]), 'ZUSTIMMUNG_ECON');
     await exchange();
     const { points } = await site.call('eda_points', { member: id });
     assert.equal(points.find((row) => row.point === point)?.state, 'refused');

@@ -17,7 +17,7 @@ import {
   writeHolds,
 } from './holds.js';
 import { HISTORY_DAYS } from './limits.js';
-import { isAlreadyRegistered } from './refusals.js';
+import { isAlreadyRegistered, isFalseConsent } from './refusals.js';
 import { BEGINNING, changeFactor, clip, covers, END } from './spans.js';
 
 /** A request has done this already, unless a restore has lost it. */
@@ -96,7 +96,11 @@ export function listFacts(
 ): (Fact & { readonly id: number })[] {
   const sql = 'SELECT id, fact FROM eda_answers WHERE tag = ?';
   const rows = register.all<{ id: number; fact: string }>(sql, tag);
-  const facts = rows.map(({ id, fact }) => ({ ...JSON.parse(fact), id }));
+  const facts = rows.map(({ id, fact: json }) => {
+    // An answer is stored under the name of its message.
+    const fact = JSON.parse(json);
+    return { ...fact, id, type: isFalseConsent(fact.type, fact.codes) ? 'refused' : fact.type };
+  });
   return sortFacts(omitOtherConsents(facts, listed));
 }
 

@@ -11,9 +11,9 @@ import type { Period } from './facts.js';
 import { type Hold, setAside, writeHolds } from './holds.js';
 import { MAX_END_DAYS, MAX_REQUESTED_DAYS } from './limits.js';
 import { findFirstFactorDay, findUnregistered, listOffers, type Offer } from './offers.js';
-import { findOperator, queueRequest } from './requestTable.js';
+import { queueRequest } from './requestTable.js';
 import { BEGINNING, clip, covers, END, PPM_PER_PERCENT } from './spans.js';
-import { openSurveys, type PointSurvey, readEdaSettings } from './survey.js';
+import { openSurveys, type PointSurvey, readEdaSettings, readPrefix } from './survey.js';
 
 export interface RequestForm {
   readonly point: string;
@@ -21,26 +21,41 @@ export interface RequestForm {
   /** As in `Offer`, written as 2026-04-01. Left out, it and the percentage are the offer's. */
   readonly day?: string | undefined;
   readonly percent?: number | undefined;
+  /** For a point whose number does not say which one it belongs to. */
+  readonly gridOperator?: string | undefined;
 }
 
 interface Asking {
   readonly register: Register;
   readonly settings: EdaSettings;
   readonly survey: PointSurvey;
+  readonly form: RequestForm;
 }
 
 const AUSTRIAN_POINT = /^AT\d{6}[0-9A-Z]{25}$/;
 
 const refuse = (why: Explanation): ExplainedError => new ExplainedError('USAGE', why);
 
-function askRegistration({ register, settings, survey }: Asking, { day, percent }: Offer): Request {
+export const explainUnknownPrefix = (point: string): Explanation =>
+  explain('errors.eda.unknownPrefix', { point, prefix: readPrefix(point) });
+
+/** A request names a member's point, so it goes to no grid operator on a guess. Throws USAGE. */
+function selectOperator({ settings, survey, form }: Asking): string {
+  const { gridOperator: id = survey.operator } = form;
+  if (id === undefined) throw refuse(explainUnknownPrefix(survey.point));
+  if (settings.gridOperators.includes(id)) return id;
+  throw refuse(explain('errors.eda.noSuchOperator', { id }));
+}
+
+function askRegistration(asking: Asking, { day, percent }: Offer): Request {
+  const { register, survey } = asking;
   const { point, holds } = survey;
   if (!AUSTRIAN_POINT.test(point)) throw refuse(explain('errors.eda.badPoint', { point }));
   const tenure = findUnregistered(survey);
   const hold = (tenure?.holds[0] ?? holds.at(-1)) as Hold;
   const again = { ...hold, first: day, last: END, isPending: true };
   writeHolds(register, point, tenure ? setAside(holds, tenure) : [...holds, again]);
-  const isStatic = readLists(register)[findOperator(settings, point)]?.model === 'S';
+  const isStatic = readLists(register)[selectOperator(asking)]?.model === 'S';
   const { direction, fractionPpm } = hold;
   const sharePpm = isStatic && direction === 'consumption' ? fractionPpm : undefined;
   return { kind: 'register', point, day, percent, direction, sharePpm };
@@ -81,8 +96,8 @@ function askValues({ survey }: Asking, firstDay: number): Request {
   return { kind: 'values', point, firstDay, day };
 }
 
-function createRequest(asking: Asking, form: RequestForm): Request {
-  const { point, today } = asking.survey;
+function createRequest(asking: Asking): Request {
+  const [{ point, today }, { form }] = [asking.survey, asking];
   const offer = listOffers(asking.survey).find(({ kind }) => kind === form.kind);
   if (offer === undefined)
     throw new ExplainedError('CONFLICT', explain('errors.eda.notOffered', { point }));
@@ -96,10 +111,14 @@ function createRequest(asking: Asking, form: RequestForm): Request {
   if (kind !== 'end' && !(Number.isInteger(percent) && percent >= 1 && percent <= 100))
     throw refuse(explain('errors.eda.badFactor', { point }));
   if (kind === 'register') return askRegistration(asking, { ...offer, day, percent });
-  const { consent, direction, activeDay, factorPpm } = findPeriod(asking.survey, day);
+  const { consent, direction, lacksDirection, activeDay, factorPpm } = findPeriod(
+    asking.survey,
+    day,
+  );
   if (kind === 'end' && consent === undefined)
     throw new ExplainedError('NOT_READY', explain('errors.eda.noConsent', { point }));
   if (kind === 'end') return { kind, point, day, consent: consent ?? '' };
+  if (lacksDirection) throw refuse(explain('errors.eda.noDirection', { point }));
   if (factorPpm === percent * PPM_PER_PERCENT)
     throw refuse(explain('errors.eda.sameFactor', { point }));
   withdrawFactor(asking, Math.round(offer.percent * PPM_PER_PERCENT));
@@ -112,8 +131,8 @@ export function queueRequests(register: Register, forms: readonly RequestForm[])
   register.transact(() => {
     const [settings, takeSurvey] = [readEdaSettings(register), openSurveys(register)];
     for (const form of forms) {
-      const request = createRequest({ register, settings, survey: takeSurvey(form.point) }, form);
-      queueRequest(register, settings, request);
+      const asking = { register, settings, survey: takeSurvey(form.point), form };
+      queueRequest(register, settings, createRequest(asking), { operator: selectOperator(asking) });
     }
   });
 }

@@ -16,6 +16,8 @@ export interface Difference {
   readonly text: Explanation;
   /** Whether the grid operator has days that no member holds. */
   readonly needsMember: boolean;
+  /** False if the operator has to enter the point, because nobody has stated its direction. */
+  readonly canAdopt: boolean;
   /** The `id` of the member whose consent probably covers those days. */
   readonly member: number | undefined;
 }
@@ -55,6 +57,10 @@ export function findDifference(survey: PointSurvey): Difference | undefined {
   const holds = listBilled(survey);
   const [own, other] = [holds, periods].map((spans) => listPlain(clip<Span>(spans, fromDay, END)));
   if (!isKnown || isDeepStrictEqual(own, other)) return undefined;
+  if (periods.some(({ lacksDirection }) => lacksDirection)) {
+    const text = explain('errors.eda.noDirection', { point: survey.point });
+    return { text, needsMember: true, canAdopt: false, member: undefined };
+  }
   const period = clip(periods, fromDay, END).find(
     (one) => listGaps(one, selectDirection(holds, one)).length > 0,
   );
@@ -64,6 +70,7 @@ export function findDifference(survey: PointSurvey): Difference | undefined {
       other: describeSpans(periods, fromDay),
     }),
     needsMember: period !== undefined,
+    canAdopt: true,
     member: period && clip(survey.holds, period.activeDay, period.last)[0]?.member,
   };
 }
@@ -133,7 +140,9 @@ export function adoptPoints(register: Register, forms: readonly AdoptionForm[]):
     const takeSurvey = openSurveys(register);
     for (const form of forms) {
       const survey = takeSurvey(form.point);
-      if (findDifference(survey) === undefined) continue;
+      const difference = findDifference(survey);
+      if (difference === undefined) continue;
+      if (!difference.canAdopt) throw new ExplainedError('USAGE', difference.text);
       writeHolds(register, survey.point, adoptPeriods(register, survey, form));
     }
   });

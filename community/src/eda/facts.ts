@@ -7,6 +7,8 @@ export interface Period extends Span {
   /** The day on which the point joined, which a new factor does not change. */
   readonly activeDay: number;
   readonly consent: string | undefined;
+  /** Neither side has stated `direction`, so nothing may rest on it. */
+  readonly lacksDirection?: boolean;
 }
 
 /** One answer about one point. */
@@ -33,7 +35,8 @@ const ORDER = ['received', 'consented', 'refused', 'registered', 'factor', 'ende
 export const createPeriod = (listed: ListedPeriod, consent: string | undefined): Period => ({
   first: listed.firstDay,
   last: listed.lastDay ?? END,
-  direction: listed.direction,
+  direction: listed.direction ?? 'consumption',
+  ...(listed.direction === undefined && { lacksDirection: true }),
   factorPpm: listed.percent * PPM_PER_PERCENT,
   activeDay: listed.activeDay,
   consent,
@@ -41,6 +44,18 @@ export const createPeriod = (listed: ListedPeriod, consent: string | undefined):
 
 export const createPeriods = (entries: readonly NamedPoint[]): Period[] =>
   entries.flatMap(({ periods, consent }) => periods.map((one) => createPeriod(one, consent)));
+
+/** A period without a direction takes that of the point's holds, or of its other periods. */
+export const fillDirections = (periods: readonly Period[], holds: readonly Span[]): Period[] =>
+  periods.map((period) => {
+    const { lacksDirection, ...rest } = period;
+    if (!lacksDirection) return period;
+    const known =
+      clip(holds, period.first, period.last)[0] ??
+      periods.findLast((one) => !one.lacksDirection) ??
+      holds.at(-1);
+    return known === undefined ? period : { ...rest, direction: known.direction };
+  });
 
 /** Leaves out each revocation of a consent on which the point's later days do not rest. */
 export function omitOtherConsents<One extends Fact>(

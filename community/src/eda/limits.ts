@@ -14,8 +14,11 @@ export const ANSWER_DAYS = 5;
 export const CONSENT_DAYS = 14;
 /** A revoked consent is reported for this long. */
 export const REVOCATION_DAYS = 7;
-/** A registration may begin at most 30 working days after its request. */
-export const REGISTRATION_LEAD_DAYS = 30;
+/**
+ * A registration or an end may lie at most 30 working days after its request. So many calendar days
+ * are always fewer, whatever the holidays.
+ */
+export const LEAD_DAYS = 30;
 /** An end that lies further from its request or revocation is taken for a mistake. */
 export const MAX_END_DAYS = 366;
 /** Grid operators take a new factor from 9:00 to 17:00. The mail gets a quarter of an hour. */

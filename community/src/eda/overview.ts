@@ -6,6 +6,7 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import { findToday } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { findMember } from '../register/members.js';
+import { explainUnknownPrefix } from './ask.js';
 import { type ConsentHelp, findConsentHelp } from './consentMail.js';
 import { type Difference, findDifference } from './differences.js';
 import { findHolder } from './holds.js';
@@ -19,8 +20,9 @@ import {
   listTroubled,
   type StoredRequest,
 } from './requestTable.js';
+import { BEGINNING, clip } from './spans.js';
 import { describeEnd, describePeriod, findStage, isStalled, type Stage } from './stage.js';
-import { type PointSurvey, surveyPoints } from './survey.js';
+import { type PointSurvey, readEdaSettings, surveyPoints } from './survey.js';
 
 export interface RequestRow
   extends Pick<StoredRequest, 'id' | 'conversation' | 'state' | 'sentMs'> {
@@ -46,6 +48,10 @@ export interface PointRow {
   readonly requests: readonly RequestRow[];
   readonly offers: readonly (Omit<Offer, 'day'> & { readonly day: string })[];
   readonly difference: Difference | undefined;
+  /** Set if a request has to name one of `gridOperators`. */
+  readonly question:
+    | { readonly text: Explanation; readonly gridOperators: readonly string[] }
+    | undefined;
   readonly needsOperator: boolean;
 }
 
@@ -89,6 +95,24 @@ function describeRequest(
   };
 }
 
+/** Leaves out what a request under way, or an end that waits for its day, is going to settle. */
+function findOpenDifference(survey: PointSurvey): Difference | undefined {
+  if (isBusy(survey)) return undefined;
+  const end = survey.requests.find((one) => one.state === 'queued' && one.request.kind === 'end');
+  const periods = end && clip(survey.periods, BEGINNING, end.request.day);
+  if (periods && findDifference({ ...survey, periods }) === undefined) return undefined;
+  return findDifference(survey);
+}
+
+function createQuestion(
+  register: Register,
+  { point, operator }: PointSurvey,
+): PointRow['question'] {
+  if (operator !== undefined) return undefined;
+  const { gridOperators } = readEdaSettings(register);
+  return { text: explainUnknownPrefix(point), gridOperators };
+}
+
 function describePoint(register: Register, survey: PointSurvey, viewer?: number): PointRow {
   const { point, holds, nowMs } = survey;
   const member = findHolder(holds);
@@ -99,7 +123,7 @@ function describePoint(register: Register, survey: PointSurvey, viewer?: number)
   );
   const { name: state, text } = findStage(survey);
   const offers = listOffers(survey).map((offer) => ({ ...offer, day: formatDay(offer.day) }));
-  const found = isBusy(survey) ? undefined : findDifference(survey);
+  const found = findOpenDifference(survey);
   // That a new point is not registered is its state, and no difference to take over.
   const isNew = offers.some((one) => one.isDue && one.kind === 'register') && !found?.needsMember;
   const difference = isNew ? undefined : found;
@@ -116,6 +140,7 @@ function describePoint(register: Register, survey: PointSurvey, viewer?: number)
     requests,
     offers,
     difference,
+    question: offers.length > 0 ? createQuestion(register, survey) : undefined,
     needsOperator: needsOperator && !isBusy(survey),
   };
   const own = holds.findLast((hold) => hold.member === viewer);

@@ -115,14 +115,15 @@ export function planRequests(register: Register, settings: EdaSettings, hasNews 
       ({ request }) => request.point,
     );
     const wanted = surveyPoints(register).flatMap((survey) => {
-      const { point } = survey;
+      const { point, operator } = survey;
       const days = selectDays(survey, gaps.get(point) ?? [], byPoint.get(point) ?? []);
       const [firstDay, day = 0] = [days[0], days.at(-1)];
       const asked = byPoint.get(point)?.at(-1)?.id ?? 0;
-      return firstDay === undefined ? [] : [{ asked, request: { point, firstDay, day } }];
+      if (firstDay === undefined || operator === undefined) return [];
+      return [{ asked, operator, request: { kind: 'values', point, firstDay, day } as const }];
     });
     // Where the limit is tight, the points take turns.
-    for (const { request } of wanted.sort((a, b) => a.asked - b.asked))
-      queueRequest(register, settings, { kind: 'values', ...request }, { isAutomatic: true });
+    for (const { request, operator } of wanted.sort((a, b) => a.asked - b.asked))
+      queueRequest(register, settings, request, { operator, isAutomatic: true });
   });
 }

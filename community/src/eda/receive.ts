@@ -23,7 +23,7 @@ import { queueConsentMail } from './consentMail.js';
 import { createPeriod, type Fact } from './facts.js';
 import { readHolds } from './holds.js';
 import { MAX_END_DAYS } from './limits.js';
-import { explainRefusal } from './refusals.js';
+import { explainRefusal, isFalseConsent } from './refusals.js';
 import { findConversation, parseConversationId, settleRequest } from './requestTable.js';
 import { PPM_PER_PERCENT } from './spans.js';
 import { readEdaSettings } from './survey.js';
@@ -42,10 +42,10 @@ function createFact(
   named: NamedPoint | undefined,
   asked: Asked,
 ): Fact | undefined {
-  const { kind, step, codes, requestId, portalUrl, createdMs } = answer;
+  const { kind, step, requestId, portalUrl, createdMs } = answer;
   const base = { message: answer.messageId, createdMs };
   if (kind === 'register' && step !== 'accepted' && step !== 'revoked')
-    return { ...base, type: step, codes, requestId, portalUrl };
+    return { ...base, type: step, codes: named?.codes ?? answer.codes, requestId, portalUrl };
   if (step === 'refused') return undefined;
   if (kind === 'factor' && asked !== undefined)
     return { ...base, type: 'factor', day: asked.day, factorPpm: asked.percent * PPM_PER_PERCENT };
@@ -82,9 +82,10 @@ function recordAnswer(
   const asked = parseConversationId(partnerId, answer.conversation);
   const about = asked?.tag ?? (points[0] && computeTag(points[0].point));
   const conversation = findConversation(register, answer, about);
-  if (step === 'refused')
-    settleRequest(register, conversation, { state: 'refused', reason: explainRefusal(codes) });
-  else if (step !== 'revoked') settleRequest(register, conversation, { state: 'answered' });
+  if (step === 'refused' || isFalseConsent(step, codes)) {
+    const reason = explainRefusal(codes, kind);
+    settleRequest(register, conversation, { state: 'refused', reason });
+  } else if (step !== 'revoked') settleRequest(register, conversation, { state: 'answered' });
   if (kind === 'list' && step === 'accepted') recordList(register, sender, answer, asked);
   if (kind === 'list') return;
   for (const named of points.length > 0 ? points : [undefined]) {

@@ -10,7 +10,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import type { Register } from '../register/database.js';
 import { computeTag, type EdaSettings, TAG_CHARS } from '../register/edaTables.js';
-import { ANSWER_DAYS, FACTOR_HOURS, REGISTRATION_LEAD_DAYS } from './limits.js';
+import { ANSWER_DAYS, FACTOR_HOURS, LEAD_DAYS } from './limits.js';
 
 export interface StoredRequest {
   readonly id: number;
@@ -57,10 +57,6 @@ export function parseConversationId(
   return { day: parseDay(`${year}-${month}-${day}`), percent: Number(percent) || 100, tag };
 }
 
-/** A point's number begins with the id of its grid operator. */
-export const findOperator = ({ gridOperators }: EdaSettings, point: string): string =>
-  gridOperators.find((id) => point.startsWith(id)) ?? gridOperators[0] ?? '';
-
 /** The time of day in Austria, in hours. */
 export const readHour = (ms: number): number => (readClock(EDA_ZONE, ms) % DAY_MS) / HOUR_MS;
 
@@ -72,10 +68,10 @@ export function isDue({ state, dueDay, request }: StoredRequest, nowMs: number):
   return state === 'queued' && dueDay <= findLocalDay(EDA_ZONE, nowMs) && isInHours;
 }
 
-/** A factor holds from the day after its request, and a registration may not be asked far ahead. */
+/** A factor holds from the day after its request, and others may not be asked far ahead. */
 function findDueDay({ kind, day }: Request): number {
   if (kind === 'factor') return day - 1;
-  return kind === 'register' ? day - REGISTRATION_LEAD_DAYS : 0;
+  return kind === 'register' || kind === 'end' ? day - LEAD_DAYS : 0;
 }
 
 /** Inside a transaction. */
@@ -83,7 +79,7 @@ export function queueRequest(
   register: Register,
   settings: EdaSettings,
   request: Request,
-  { operator = findOperator(settings, request.point), isAutomatic = false } = {},
+  { operator, isAutomatic = false }: { readonly operator: string; readonly isAutomatic?: boolean },
 ): void {
   register.run(
     "INSERT INTO eda_requests VALUES (NULL, ?, ?, ?, ?, ?, 'queued', ?, ?, NULL, NULL, 0, ?)",

@@ -13,6 +13,7 @@ import { type EdaSettings, readLists } from '../register/edaTables.js';
 import { GUARANTEED_REQUESTS, MAILBOX_MESSAGES, MESSAGES_PER_REQUEST } from './limits.js';
 import {
   createConversationId,
+  dismissRequest,
   isDue,
   listRequests,
   settleRequest,
@@ -34,6 +35,19 @@ export function connectToEda(
   const from = `${partnerId}@${domain}`;
   const server = { host, port, security, allowSelfSigned: false, from } as const;
   return openMailer({ ...server, ...login }, { name: '', mail: '' });
+}
+
+/** While an end has waited for its day, its consent may have been revoked. */
+function dropNeedlessEnds(register: Register): void {
+  const isDueEnd = (one: StoredRequest): boolean =>
+    one.request.kind === 'end' && isDue(one, register.now());
+  if (!listRequests(register, { withValues: false }).some(isDueEnd)) return;
+  for (const { requests, periods } of surveyPoints(register))
+    for (const { id, request } of requests.filter(isDueEnd)) {
+      const own = periods.filter((one) => 'consent' in request && one.consent === request.consent);
+      if (own.length > 0 && own.every(({ last }) => last <= request.day))
+        dismissRequest(register, id);
+    }
 }
 
 /** The limit leaves room for each active point's daily values, or for more if more have come. */
@@ -99,6 +113,7 @@ export async function sendRequests(
   settings: EdaSettings,
   connect = (): Promise<Mailer> => connectToEda(settings, readLogin(register, settings.source)),
 ): Promise<number> {
+  dropNeedlessEnds(register);
   const requests = selectWithinLimit(register, settings);
   if (requests.length === 0) return 0;
   const mailer = await connect();

@@ -5,7 +5,7 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import type { Fact, Period } from './facts.js';
 import { findHolder, listTenures, type Tenure } from './holds.js';
 import { CONSENT_DAYS, HISTORY_DAYS } from './limits.js';
-import { explainRefusal } from './refusals.js';
+import { explainHints, explainRefusal } from './refusals.js';
 import { isUnanswered } from './requestTable.js';
 import { END } from './spans.js';
 import type { PointSurvey } from './survey.js';
@@ -98,8 +98,12 @@ export function findStage(survey: PointSurvey): Stage {
   if (request && isUnanswered(request) && survey.periods.at(-1)?.last !== END)
     return { name: 'requested', text: explain('errors.eda.requested') };
   if (step === undefined) return findSettledStage(survey);
-  if (step.type === 'refused') return { name: 'refused', text: explainRefusal(step.codes) };
+  if (step.type === 'refused')
+    return { name: 'refused', text: explainRefusal(step.codes, 'register') };
   const name = step.type === 'received' ? 'waiting' : 'consented';
   const day = formatDay(Math.floor(step.createdMs / DAY_MS));
-  return { name, text: explain(`errors.eda.${name}`, { day }) };
+  const text = explain(`errors.eda.${name}`, { day });
+  const receipt = survey.facts.findLast((fact) => fact.type === 'received');
+  const hints = explainHints(receipt?.type === 'received' ? receipt.codes : []);
+  return { name, text: hints.length > 0 ? explain('errors.eda.hinted', { text, hints }) : text };
 }

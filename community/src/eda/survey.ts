@@ -7,14 +7,16 @@ import { computeTag, type EdaSettings, findEdaSettings, readLists } from '../reg
 import { listPointIds, normalisePoint } from '../register/points.js';
 import { findFirstOpenDay } from '../sharing/tables.js';
 import { listFacts } from './applyAnswers.js';
-import { computePeriods, createPeriods, type Fact, type Period } from './facts.js';
+import { computePeriods, createPeriods, type Fact, fillDirections, type Period } from './facts.js';
 import { type HasValues, type Hold, openValues, readHolds } from './holds.js';
 import { HISTORY_DAYS } from './limits.js';
-import { findOperator, listRequests, type StoredRequest } from './requestTable.js';
+import { listRequests, type StoredRequest } from './requestTable.js';
 
 export interface PointSurvey {
   /** In normal form. */
   readonly point: string;
+  /** The grid operator that gets its requests; undefined if only the operator can know. */
+  readonly operator: string | undefined;
   readonly holds: readonly Hold[];
   readonly periods: readonly Period[];
   /** Whether a list or an answer says when the point takes part. */
@@ -39,15 +41,25 @@ export function readEdaSettings(register: Register): EdaSettings {
 const KNOWN_POINTS = `SELECT point FROM points UNION SELECT point FROM eda_pending
   UNION SELECT fact ->> 'point' FROM eda_answers WHERE fact ->> 'point' IS NOT NULL`;
 
+/** A point's number begins with the id of the grid operator that has issued it. */
+export const readPrefix = (point: string): string => point.slice(0, 'AT001000'.length);
+
 /** Of all points that either side knows, sorted; or of those that a member holds or waits for. */
 export function surveyPoints(register: Register, member?: number): PointSurvey[] {
   const settings = findEdaSettings(register);
   if (settings === undefined) return [];
   const [lists, today, nowMs] = [readLists(register), findToday(register), register.now()];
   const listed = Map.groupBy(
-    Object.values(lists).flatMap((list) => list.points.map((named) => ({ ...named, list }))),
+    Object.entries(lists).flatMap(([operator, list]) =>
+      list.points.map((named) => ({ ...named, operator })),
+    ),
     ({ point }) => normalisePoint(point),
   );
+  // A grid operator may also act for smaller ones, whose prefixes its list then shows.
+  const byPrefix = new Map([
+    ...listed.entries().map(([point, [one]]) => [readPrefix(point), one?.operator] as const),
+    ...settings.gridOperators.map((id) => [id, id] as const),
+  ]);
   const requests = Map.groupBy(listRequests(register, { withValues: false }), ({ tag }) => tag);
   const openDay = findFirstOpenDay(register) ?? today;
   const points =
@@ -60,17 +72,23 @@ export function surveyPoints(register: Register, member?: number): PointSurvey[]
   return [...new Set(points)].sort().map((point) => {
     const [holds, tag] = [readHolds(register, point), computeTag(point)];
     const entries = listed.get(point) ?? [];
-    const list = entries[0]?.list ?? lists[findOperator(settings, point)];
+    const own = requests.get(tag) ?? [];
+    const operator =
+      entries[0]?.operator ??
+      byPrefix.get(readPrefix(point)) ??
+      own.findLast(({ state }) => state === 'answered')?.operator;
+    const list = lists[operator ?? settings.gridOperators[0] ?? ''];
     const periods = createPeriods(entries);
     const facts = listFacts(register, tag, periods);
     return {
       point,
+      operator,
       holds,
-      periods: computePeriods(periods, list, facts),
+      periods: fillDirections(computePeriods(periods, list, facts), holds),
       isKnown: list !== undefined || facts.some(({ type }) => type === 'registered'),
       fromDay: Math.max(openDay, (list?.day ?? today) - HISTORY_DAYS),
       facts,
-      requests: requests.get(tag) ?? [],
+      requests: own,
       hasValues: openValues(register, point),
       today,
       nowMs,

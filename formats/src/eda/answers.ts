@@ -40,7 +40,8 @@ export interface ListedPeriod {
   readonly lastDay: number | undefined;
   /** The day on which the point joined, which a new factor does not change. */
   readonly activeDay: number;
-  readonly direction: Direction;
+  /** The schema lets a grid operator leave it out. */
+  readonly direction: Direction | undefined;
   readonly percent: number;
 }
 
@@ -48,6 +49,8 @@ export interface NamedPoint {
   readonly point: string;
   readonly consent: string | undefined;
   readonly periods: readonly ListedPeriod[];
+  /** Its own, where the answer gives a response for each point. */
+  readonly codes?: readonly number[];
 }
 
 export type Step = 'received' | 'consented' | 'refused' | 'accepted' | 'revoked';
@@ -163,20 +166,24 @@ function readPeriod(data: XmlElement): ListedPeriod {
   const activeDay = readDay(data, 'DateActivate');
   const endDay = findText(data, 'DateDeactivate') ? readDay(data, 'DateDeactivate') : OPEN_DAY;
   const lastDay = Math.min(readDay(data, 'DateTo'), endDay);
-  const direction = readField(data, 'EnergyDirection', /^(CONSUMPTION|GENERATION)$/);
+  const direction = findField(data, 'EnergyDirection', /^(CONSUMPTION|GENERATION)$/);
   return {
     firstDay: Math.max(readDay(data, 'DateFrom'), activeDay),
     lastDay: lastDay < OPEN_DAY ? lastDay : undefined,
     activeDay,
-    direction: direction.toLowerCase() as Direction,
+    direction: direction?.toLowerCase() as Direction | undefined,
     percent: Number(findField(data, 'ECPartFact', /^\+?0*(100|\d?\d)(\.0*)?$/) ?? 100),
   };
 }
+
+const readCodes = (data: XmlElement): number[] =>
+  listChildren(data, 'ResponseCode').flatMap(({ text }) => Number(text) || []);
 
 const readPoint = (data: XmlElement): NamedPoint => ({
   point: readField(data, 'MeteringPoint', IDENTIFIER).toUpperCase(),
   consent: findField(data, 'ConsentId', IDENTIFIER),
   periods: listChildren(data, 'MPTimeData').map(readPeriod),
+  ...(readCodes(data).length > 0 && { codes: readCodes(data) }),
 });
 
 const parseDocument = (bytes: Uint8Array): XmlElement =>
@@ -196,9 +203,7 @@ export function readAnswer(bytes: Uint8Array, { code }: Head): Answer | undefine
     conversation: readField(process, 'ConversationId', IDENTIFIER).toUpperCase(),
     kind,
     step,
-    codes: responses
-      .flatMap((data) => listChildren(data, 'ResponseCode'))
-      .flatMap(({ text }) => Number(text) || []),
+    codes: responses.flatMap(readCodes),
     points: [...listChildren(process, 'MPListData'), ...named, ...revoked].map(readPoint),
     communityId: findField(process, 'ECID', IDENTIFIER)?.toUpperCase(),
     communityType: findField(process, 'ECType', /^\w{1,10}$/),

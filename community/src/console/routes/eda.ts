@@ -22,6 +22,11 @@ const requestForm = z.strictObject({
     .optional()
     .describe('The first day; for `end`, the last. Left out, it is that of the offer.'),
   percent: z.number().optional().describe('The participation factor, in whole percent.'),
+  gridOperator: z
+    .string()
+    .max(MAX_FIELD_CHARS)
+    .optional()
+    .describe("The answer to the point's `question` in `eda_points`."),
 });
 const adoptionForm = z.strictObject({
   point,

@@ -18,8 +18,8 @@ function BulkActions({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
   const action = useAction();
   const requests = rows
     .filter(
-      ({ state, offers: [offer] }) =>
-        state !== 'refused' && offer?.isDue && offer.kind === 'register',
+      ({ state, question, offers: [offer] }) =>
+        state !== 'refused' && !question && offer?.isDue && offer.kind === 'register',
     )
     .map(({ point }) => ({ point, kind: 'register' as const }));
   const points = rows

@@ -14,19 +14,21 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export function RequestSheet({ row: { point, offers }, onClose }: Props): JSX.Element | null {
+export function RequestSheet({ row, onClose }: Props): JSX.Element | null {
+  const { point, offers, question } = row;
   const [chosen, choose] = useState<string>();
   const offer = offers.find((one) => one.kind === chosen) ?? offers[0];
   if (offer === undefined) return null;
   const { kind } = offer;
   const send = (
-    { day, percent }: Values,
+    { day, percent, gridOperator }: Values,
     onProgress: (progress: Progress) => void,
   ): Promise<void> => {
     const request = {
       point,
       kind,
       day,
+      gridOperator,
       ...(percent && { percent: Number(readDecimal(percent, 4)) }),
     };
     return call('eda_request', { requests: [request] }, onProgress);
@@ -36,6 +38,19 @@ export function RequestSheet({ row: { point, offers }, onClose }: Props): JSX.El
     <FormSheet title={words().kinds[kind]} verb={words().send} onSubmit={send} onClose={onClose}>
       <p class="wraps">{point}</p>
       <Select label={words().kind} name="kind" value={kind} options={options} onChange={choose} />
+      {question && (
+        <>
+          <p>
+            <Explained text={question.text} />
+          </p>
+          <Select
+            label={words().fields.gridOperators}
+            name="gridOperator"
+            options={Object.fromEntries(question.gridOperators.map((id) => [id, id]))}
+            isRequired
+          />
+        </>
+      )}
       <div key={kind} class="fields">
         <Input label={words().days[kind]} name="day" type="date" value={offer.day} isRequired />
         {(kind === 'register' || kind === 'factor') && (

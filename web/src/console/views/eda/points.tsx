@@ -65,7 +65,7 @@ function Controls({ row }: { readonly row: Row }): JSX.Element {
   return (
     <div class="actions">
       {offer?.isDue && renderButton('request', words().kinds[offer.kind], true)}
-      {row.difference && renderButton('adopt', words().adopt, !offer?.isDue)}
+      {row.difference?.canAdopt && renderButton('adopt', words().adopt, !offer?.isDue)}
       {offer?.isDue === false && renderButton('request', words().otherRequest)}
       {row.isPending && renderButton('remove', words().remove)}
       {Dialog && <Dialog row={row} onClose={() => open(undefined)} />}
@@ -94,6 +94,11 @@ function PointItem({
         {difference && (
           <p>
             <Explained text={difference.text} />
+          </p>
+        )}
+        {row.question && row.needsOperator && (
+          <p>
+            <Explained text={row.question.text} />
           </p>
         )}
         {consentHelp && (
