@@ -3,7 +3,7 @@
 // (docs/operators/monthly-approval.md).
 import { z } from 'zod';
 import { findDayStart } from '../../../bills/src/calendar.js';
-import { findLocalDay, parseDay } from '../../../bills/src/sharing/calendar.js';
+import { findLocalDay, formatDay, parseDay } from '../../../bills/src/sharing/calendar.js';
 import { ignoreRefusal } from '../../../core/src/errors.js';
 import { DAY_MS, HOUR_MS } from '../../../core/src/time.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -18,6 +18,7 @@ import { type ClosedRun, closeBilling } from '../billing/runs.js';
 import {
   APPROVAL_META,
   APPROVED_FILES_META,
+  BEGUN_META,
   POSTS_LETTERS_META,
   type Approval,
 } from '../invoices/approvalState.js';
@@ -81,8 +82,7 @@ function checkWish(register: Register, preview: ApprovalPreview, wish: ApprovalW
     throw new ExplainedError('CHECK_FAILED', explain('errors.approval.obstacle', { obstacle }));
 }
 
-/** Closes the run and credits top-ups; `continueApproval` does the rest. Throws as a close. */
-export async function approveRun(office: Office, wish: ApprovalWish): Promise<ClosedRun> {
+async function closeApproved(office: Office, wish: ApprovalWish): Promise<ClosedRun> {
   const { register } = office;
   await checkDate(office);
   const { preview, unpublished } = await rehearseApproval(office, wish.to);
@@ -118,6 +118,32 @@ export async function approveRun(office: Office, wish: ApprovalWish): Promise<Cl
   }
 }
 
+/** Closes the run and credits top-ups; `continueApproval` does the rest. Throws as a close. */
+export async function approveRun(office: Office, wish: ApprovalWish): Promise<ClosedRun> {
+  const { register } = office;
+  register.transact(() => register.writeMeta(BEGUN_META, parseDay(wish.to)));
+  try {
+    return await closeApproved(office, wish);
+  } finally {
+    register.transact(() => register.writeMeta(BEGUN_META, null));
+  }
+}
+
+/** The last day of an approval that has begun, as long as no run bills that day. */
+function findUnclosedDay(register: Register): number | undefined {
+  const day = register.readMeta(BEGUN_META);
+  if (day === undefined) return undefined;
+  return listDocumentRuns(register).some(({ lastDay }) => lastDay >= day) ? undefined : day;
+}
+
+/** Only the treasurer may repeat an approval, because the books may have changed since. */
+function reportCutOff(register: Register): void {
+  const lastDay = findUnclosedDay(register);
+  if (lastDay === undefined) return;
+  const day = formatDay(lastDay);
+  throw new ExplainedError('NOT_READY', explain('errors.approval.cutOff', { day }));
+}
+
 function endApproval(register: Register): void {
   register.transact(() => register.writeMeta(APPROVAL_META, null));
 }
@@ -151,7 +177,8 @@ function prepareFile(register: Register, kind: BatchKind, approval: Approval, ru
 /** Whether `continueApproval` has something to do now. */
 export function isApprovalDue(register: Register): boolean {
   const approval = register.readMeta(APPROVAL_META);
-  if (approval?.stage !== 'mailing') return approval !== undefined;
+  if (approval === undefined) return findUnclosedDay(register) !== undefined;
+  if (approval.stage !== 'mailing') return true;
   return (
     isTooOld(register, approval) || countQueued(register, findRun(register, approval)?.run) === 0
   );
@@ -170,15 +197,20 @@ function recordPace(register: Register, { approvedMs, mails }: Approval, run: nu
   register.transact(() => register.writeMeta(PACE_META, Math.round(sendingMs / (mails || 1))));
 }
 
-/** Does the steps that are due. Throws as a close and as a bank file's creation do. */
+/**
+ * Does the steps that are due. It shares one thread with `approveRun`, so an approval without a run
+ * was cut off. Throws NOT_READY for that, and as a close and a bank file's creation do.
+ */
 export async function continueApproval(office: Office): Promise<void> {
   const { register } = office;
   const approval = register.readMeta(APPROVAL_META);
-  if (approval === undefined) return;
+  if (approval === undefined) return reportCutOff(register);
   await checkDate(office);
   const found = findRun(register, approval);
-  // A crash came before the close.
-  if (found === undefined) return endApproval(register);
+  if (found === undefined) {
+    endApproval(register);
+    return reportCutOff(register);
+  }
   // Its letters may have announced a debit, so only the treasurer ends it.
   if (isTooOld(register, approval))
     throw new ExplainedError(
@@ -199,6 +231,7 @@ export async function continueApproval(office: Office): Promise<void> {
 export function stopSending(register: Register): void {
   register.transact(() => {
     clearQueue(register);
+    register.writeMeta(BEGUN_META, null);
     endApproval(register);
   });
 }

@@ -1,5 +1,7 @@
 // The last result and the next attempt of each background job. They have a file of their own,
-// because every write to the register is followed by a backup.
+// because every write to the register is followed by a backup. While that file cannot be written,
+// they stay in memory.
+import { ignoreRefusal } from '../../../core/src/errors.js';
 import type { Explanation } from '../../../messages/src/explanation.js';
 import { replaceFile } from '../../../platform/src/directory.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
@@ -14,23 +16,42 @@ export interface JobState {
   readonly result?: Explanation | undefined;
   /** Set while the result is a failure. */
   readonly failingSinceMs?: number | undefined;
+  /** An attempt has begun, and has not ended. */
+  readonly isRunning?: boolean | undefined;
+  /** How many attempts in a row the end of the process has cut off. */
+  readonly interruptions?: number | undefined;
 }
 
 export type JobStates = Readonly<Record<string, JobState>>;
 
+/** By the community's folder. The console's threads pass them with each job and its result. */
+export type UnsavedStates = ReadonlyMap<string, JobStates>;
+let unsaved = new Map<string, JobStates>();
+
+export const getUnsavedStates = (): UnsavedStates => unsaved;
+
+export function setUnsavedStates(states: UnsavedStates): void {
+  unsaved = new Map(states);
+}
+
 /** Without a readable file, as after a restore, the jobs begin anew. */
 export function readJobStates({ dir }: Register): JobStates {
   try {
-    return { ...JSON.parse(readTextFile(locateRegister(dir).jobs)) };
+    return unsaved.get(dir) ?? { ...JSON.parse(readTextFile(locateRegister(dir).jobs)) };
   } catch {
     return {};
   }
 }
 
-/** Throws STORE_WRITE. */
 export function writeJobState(register: Register, name: string, state: JobState): void {
   const states = { ...readJobStates(register), [name]: state };
-  replaceFile(locateRegister(register.dir).jobs, JSON.stringify(states));
+  try {
+    replaceFile(locateRegister(register.dir).jobs, JSON.stringify(states));
+    unsaved.delete(register.dir);
+  } catch (error) {
+    ignoreRefusal(error);
+    unsaved.set(register.dir, states);
+  }
 }
 
 export interface FailingJob {

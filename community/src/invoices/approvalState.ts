@@ -20,6 +20,8 @@ const approvalSchema = z.object({
 export type Approval = Readonly<z.infer<typeof approvalSchema>>;
 
 export const APPROVAL_META = defineMeta('approval', approvalSchema);
+/** The last day of an approval from its request until its answer. Only a crash leaves it behind. */
+export const BEGUN_META = defineMeta('approvalBegun', z.number());
 /** The bank files that approvals have made. */
 export const APPROVED_FILES_META = defineMeta('approvedFiles', z.array(z.number()));
 /** The last approval's answer, which the next one proposes. */

@@ -7,7 +7,7 @@ import { defineMeta, type Register } from '../register/database.js';
 import { releaseHeld } from './held.js';
 import { holdRequests } from '../register/edaTables.js';
 import { rewindSources } from '../register/inboxTables.js';
-import { APPROVAL_META, APPROVED_FILES_META } from './approvalState.js';
+import { APPROVAL_META, APPROVED_FILES_META, BEGUN_META } from './approvalState.js';
 import { clearQueue } from './mailQueue.js';
 import { addRestorePoint } from './restorePoints.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
@@ -87,6 +87,7 @@ export function recordRestore(register: Register): void {
     markMailsUncertain(register);
     clearQueue(register);
     register.writeMeta(APPROVAL_META, null);
+    register.writeMeta(BEGUN_META, null);
     // The lost register may have handed them out.
     register.writeMeta(APPROVED_FILES_META, null);
     rewindSources(register);

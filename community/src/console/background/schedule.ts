@@ -1,9 +1,10 @@
 // When each background job is due, by the register's clock, and running one.
-import { ignoreRefusal, ProtocolError } from '../../../../core/src/errors.js';
-import { HOUR_MS } from '../../../../core/src/time.js';
+import { ignoreRefusal } from '../../../../core/src/errors.js';
+import { HOUR_MS, MINUTE_MS } from '../../../../core/src/time.js';
 import { ExplainedError, explainError } from '../../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../../messages/src/explanation.js';
 import type { Office } from '../../register/office.js';
+import { findCodedError } from '../failure.js';
 import { type JobKind, readJobStates, writeJobState } from '../jobStates.js';
 import { type BackgroundJob, listJobs, UPKEEP } from './table.js';
 
@@ -11,6 +12,20 @@ type Place = Pick<Office, 'register' | 'config'>;
 
 /** After this time a job stops at its next step, so that the operator's long work has its turn. */
 const SLICE_MS = 10_000;
+/** A job that so many crashes in a row have cut off may be their cause, and so has to wait. */
+const MAX_INTERRUPTIONS = 3;
+/** The Swiss data hub allows one login in this time. */
+const FIRST_RETRY_MS = MINUTE_MS;
+/** A full disk, and a node that is starting, stopping or busy. */
+const LOCAL_CODES: readonly string[] = ['STORE_WRITE', 'RPC_UNREACHABLE', 'RPC_LIMIT'];
+
+interface Failure {
+  readonly code?: string | undefined;
+  /** Undefined for a bug. */
+  readonly explanation?: Explanation | undefined;
+}
+
+type FailedAttempt = Failure & { readonly lastMs: number };
 
 export interface JobRow {
   readonly name: string;
@@ -48,12 +63,52 @@ export function planFirstUpkeep({ register }: Place): void {
     writeJobState(register, UPKEEP.name, { nextMs: register.now() + UPKEEP.everyMs });
 }
 
+/** At the console's start, makes the jobs due that were cut off or have failed. */
+export function resumeJobs({ register }: Place): void {
+  const nowMs = register.now();
+  for (const [name, { isRunning, ...state }] of Object.entries(readJobStates(register))) {
+    if (!isRunning && state.failingSinceMs === undefined) continue;
+    const count = (state.interruptions ?? 0) + Number(isRunning === true);
+    const failure = {
+      result: explain('errors.jobs.cutOff', { count }),
+      failingSinceMs: state.failingSinceMs ?? nowMs,
+    };
+    const next = count < MAX_INTERRUPTIONS ? { nextMs: nowMs } : failure;
+    writeJobState(register, name, { ...state, ...next, interruptions: count });
+  }
+}
+
+/**
+ * A fault of this machine is tried again soon, in pauses that double. Any other waits in full,
+ * because a server may lock out a client that repeats a wrong password.
+ */
+function recordFailure(
+  { register }: Place,
+  { name, retryMs }: BackgroundJob,
+  { code = '', explanation: result = explain('errors.console.bug'), lastMs }: FailedAttempt,
+): void {
+  const { failingSinceMs = lastMs } = readJobStates(register)[name] ?? {};
+  const nowMs = register.now();
+  const isLocal = LOCAL_CODES.includes(code) || result.reason === 'errors.neighbours.roleUnknown';
+  const pauseMs = isLocal ? Math.max(FIRST_RETRY_MS, nowMs - failingSinceMs) : retryMs;
+  const nextMs = nowMs + Math.min(pauseMs, retryMs);
+  writeJobState(register, name, { lastMs, result, failingSinceMs, nextMs });
+}
+
+/** Records the failure of a job whose thread has crashed, or has not come to start it. */
+export function recordLostJob(office: Place, name: string, failure: Failure): void {
+  const { isRunning } = readJobStates(office.register)[name] ?? {};
+  const job = listJobs(office).find((one) => one.name === name);
+  if (job !== undefined && (isRunning || listDueJobs(office).includes(name)))
+    recordFailure(office, job, { ...failure, lastMs: office.register.now() });
+}
+
 /** Records the job's result, and throws its failure. */
 async function runJob(office: Office, job: BackgroundJob): Promise<void> {
   const [{ register }, { name }] = [office, job];
   const [before, lastMs] = [readJobStates(register)[name], register.now()];
-  // A job that crashes its thread is not repeated at once.
-  writeJobState(register, name, { ...before, nextMs: lastMs + job.retryMs });
+  // The schedule must not start it a second time meanwhile. After a crash, `resumeJobs` frees it.
+  writeJobState(register, name, { ...before, isRunning: true, nextMs: lastMs + job.retryMs });
   // The slice begins with the first step, because listing a large folder can take a whole one.
   let endMs: number | undefined;
   const hasTime = (): boolean => {
@@ -65,12 +120,9 @@ async function runJob(office: Office, job: BackgroundJob): Promise<void> {
     const nextMs = register.now() + (hasMore ? 0 : job.everyMs);
     writeJobState(register, name, { lastMs, result: text, nextMs });
   } catch (error) {
-    writeJobState(register, name, {
-      lastMs,
-      result: error instanceof ProtocolError ? explainError(error) : explain('errors.console.bug'),
-      failingSinceMs: before?.failingSinceMs ?? lastMs,
-      nextMs: register.now() + job.retryMs,
-    });
+    const coded = findCodedError(error);
+    const explanation = coded && explainError(coded);
+    recordFailure(office, job, { code: coded?.code, explanation, lastMs });
     throw error;
   }
 }

@@ -39,7 +39,7 @@ export interface BackgroundJob {
   readonly label?: string;
   /** The pause after a success; 0 for work that is done as soon as it is due. */
   readonly everyMs: number;
-  /** The pause after a failure or an interruption. */
+  /** The longest pause after a failure. */
   readonly retryMs: number;
   readonly notBeforeMs?: number | undefined;
   /** A job of many steps ends once `hasTime` returns false. */

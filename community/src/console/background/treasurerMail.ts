@@ -122,11 +122,12 @@ export async function writeToTreasurer(
   const mail = composeTreasurerMail(office, news);
   const mailer = await openMailer(settings, community);
   try {
-    // The mail counts before it leaves, so that a crash does not repeat it.
-    write({ day: today, counts });
+    // After a crash, the day has had its mail, but the next day's reports everything again.
+    write({ day: today, counts: {} });
     const { state, message } = await mailer.send(mail);
-    if (state === 'mailed' || state === 'uncertain') return 'sent';
-    write(told);
+    const hasLeft = state === 'mailed' || state === 'uncertain';
+    write(hasLeft ? { day: today, counts } : told);
+    if (hasLeft) return 'sent';
     throw new ExplainedError('NOT_READY', explain('errors.mail.treasurerRefused', { message }));
   } finally {
     mailer.close();

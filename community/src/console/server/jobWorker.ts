@@ -3,6 +3,7 @@ import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../../core/src/assert.js';
 import { openCrypto } from '../../../../platform/src/crypto/backend.js';
 import { runIfListed } from '../background/schedule.js';
+import { getUnsavedStates, setUnsavedStates, type UnsavedStates } from '../jobStates.js';
 import { prepareViews } from '../prepareViews.js';
 import { BACKGROUND, type ConsoleSetup, type JobMessage, type JobRequest } from './messages.js';
 import {
@@ -13,6 +14,8 @@ import {
   perform,
 } from './perform.js';
 import { runAndSeal } from './sealing.js';
+
+type Turn = JobRequest & { readonly unsaved: UnsavedStates };
 
 const PROGRESS_EVERY_MS = 100;
 
@@ -34,16 +37,17 @@ function serveJobs(port: MessagePort, setup: ConsoleSetup): void {
     const route = present(findRoute(name), 'the server has found this route');
     return runAndSeal(route, createOperatorContext(office, request), params);
   };
-  const answer = async (request: JobRequest): Promise<void> => {
+  const answer = async (request: Turn): Promise<void> => {
+    setUnsavedStates(request.unsaved);
     const outcome = await perform(() => run(request));
     const register = office?.register;
     if (register && outcome.kind !== 'failure' && findRoute(request.name)?.changesValues) {
       // The work is done, whatever fails here. A view that meets the same fault reports it.
       await perform(() => prepareViews(register));
     }
-    send({ outcome });
+    send({ outcome, unsaved: getUnsavedStates() });
   };
-  port.on('message', async (request: JobRequest | null) => {
+  port.on('message', async (request: Turn | null) => {
     if (request !== null) return answer(request);
     office?.register.close();
     port.close();

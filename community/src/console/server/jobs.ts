@@ -5,6 +5,7 @@ import { nativeModule } from '../../../../platform/src/crypto/native.js';
 import { ExplainedError } from '../../../../messages/src/explainedError.js';
 import { explain } from '../../../../messages/src/explanation.js';
 import { createToken } from '../../access/links.js';
+import { getUnsavedStates, setUnsavedStates } from '../jobStates.js';
 import {
   JOB_POLL_MS,
   JOB_RESULT_LIFE_MS,
@@ -134,13 +135,15 @@ export class Jobs {
     try {
       const outcome = await new Promise<Outcome>((resolve, reject) => {
         const onMessage = (message: JobMessage): void => {
-          if ('outcome' in message) resolve(message.outcome);
-          else job.progress = message.progress;
+          if ('outcome' in message) {
+            setUnsavedStates(message.unsaved);
+            resolve(message.outcome);
+          } else job.progress = message.progress;
         };
         thread.on('message', onMessage).on('error', reject).on('exit', reject);
         stopListening = () =>
           thread.off('message', onMessage).off('error', reject).off('exit', reject);
-        thread.postMessage(request);
+        thread.postMessage({ ...request, unsaved: getUnsavedStates() });
       });
       // Large work leaves fonts and garbage behind that later work would pile onto.
       const grownBytes = process.memoryUsage.rss() - this.#bytesBefore;

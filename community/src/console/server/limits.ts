@@ -41,8 +41,6 @@ export const REQUEST_TIMEOUT_MS = 20 * MINUTE_MS;
 
 /** How often the console looks whether a background job is due. */
 export const SCHEDULE_TICK_MS = 5000;
-/** The pause after a job that could not even record its failure. */
-export const UNRECORDED_RETRY_MS = 5 * MINUTE_MS;
 
 export const MAX_WAITING_JOBS = 16;
 /** A request for long work returns its progress after this time. */

@@ -1,6 +1,7 @@
 // What passes between the node's thread, the console's server and the thread for long work.
 import type { Explanation } from '../../../../messages/src/explanation.js';
 import type { OwnTokens } from '../../../../node/src/query/ownTokens.js';
+import type { UnsavedStates } from '../jobStates.js';
 
 /** What a thread of the console starts with. */
 export interface ConsoleSetup {
@@ -37,7 +38,8 @@ export interface Progress {
   readonly total: number;
 }
 
-export type JobMessage = { readonly progress: Progress } | { readonly outcome: Outcome };
+export type JobMessage =
+  { readonly progress: Progress } | { readonly outcome: Outcome; readonly unsaved: UnsavedStates };
 
 export type Outcome =
   | { readonly kind: 'json'; readonly text: string }

@@ -12,6 +12,7 @@ import { formatPublicUrl } from '../../office/open.js';
 import { openRegister } from '../../office/openRegister.js';
 import type { RpcClient } from '../../../../rpc/src/client/typedClient.js';
 import { createActor } from '../../../../operator/src/signing/submit.js';
+import { findCodedError } from '../failure.js';
 import { Download, FileDownload, type OperatorContext, type Route } from '../route.js';
 import type { Office } from '../../register/office.js';
 import { ROUTES } from '../routeTable.js';
@@ -80,10 +81,9 @@ const describeError = (error: ProtocolError): Failure => ({
 });
 
 export function describeFailure(error: unknown): Failure {
-  if (error instanceof ProtocolError) return describeError(error);
+  const coded = findCodedError(error);
+  if (coded !== undefined) return describeError(coded);
   const { code } = (error ?? {}) as NodeJS.ErrnoException;
-  if (code === 'ENOSPC' || code === 'EDQUOT')
-    return describeError(new ExplainedError('STORE_WRITE', explain('errors.console.diskFull')));
   const bug = describeError(new ExplainedError('OWN_FAULT', explain('errors.console.bug')));
   const { name = 'Error', stack = '' } = error instanceof Error ? error : {};
   // The first line of a stack can quote personal data.

@@ -2,10 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pruneCalls } from '../../access/apiCalls.js';
 import type { Office } from '../../register/office.js';
-import { listDueJobs, planFirstUpkeep } from '../background/schedule.js';
+import { listDueJobs, planFirstUpkeep, recordLostJob, resumeJobs } from '../background/schedule.js';
 import type { ServerOptions } from './app.js';
 import type { Jobs } from './jobs.js';
-import { SCHEDULE_TICK_MS, UNRECORDED_RETRY_MS } from './limits.js';
+import { SCHEDULE_TICK_MS } from './limits.js';
 import { BACKGROUND } from './messages.js';
 import { describeFailure, perform } from './perform.js';
 
@@ -18,16 +18,15 @@ interface Parts extends Pick<ServerOptions, 'log'> {
 const pruneWhenFree = ({ register }: Office): Promise<unknown> =>
   perform(() => register.waitUntilFree().then(() => pruneCalls(register)));
 
-/** Returns whether the job succeeded. */
-async function startJob({ office, jobs, log }: Parts, name: string): Promise<boolean> {
+async function startJob({ office, jobs, log }: Parts, name: string): Promise<void> {
   if (name === 'upkeep') await pruneWhenFree(office);
   const start = async () => jobs.start({ name: BACKGROUND, params: name, operator: '' }).outcome;
   const outcome = await start().catch(describeFailure);
-  if (outcome.kind !== 'failure') return true;
+  if (outcome.kind !== 'failure') return;
   const what = name === 'upkeep' ? 'the backup or the release of old blocks' : 'a background job';
   const fields = { job: name, code: outcome.code, error: outcome.stack ?? outcome.message };
   log({ level: 'error', fields, message: `${what} failed and will be tried again` });
-  return false;
+  await perform(() => recordLostJob(office, name, outcome));
 }
 
 /** Returns a function that stops the schedule. A job that has begun goes on. */
@@ -43,19 +42,15 @@ export function startScheduler(parts: Parts): () => void {
     }
   };
   async function follow(): Promise<void> {
+    await perform(() => resumeJobs(office));
     await perform(() => planFirstUpkeep(office));
     await pruneWhenFree(office);
-    for (let pauseMs = SCHEDULE_TICK_MS; !signal.aborted;) {
+    for (let pauseMs = listDue().length > 0 ? 0 : SCHEDULE_TICK_MS; !signal.aborted;) {
       await sleep(pauseMs, undefined, { signal }).catch(() => undefined);
-      const failed: string[] = [];
       const due = listDue();
       // Two slices of a long job have the other jobs between them.
-      for (const name of due)
-        if (listDue().includes(name) && !(await startJob(parts, name))) failed.push(name);
-      const stillDue = listDue();
-      // On a full disk, a job cannot even record that it has failed.
-      if (failed.some((name) => stillDue.includes(name))) pauseMs = UNRECORDED_RETRY_MS;
-      else pauseMs = stillDue.length > 0 ? 0 : SCHEDULE_TICK_MS;
+      for (const name of due) if (listDue().includes(name)) await startJob(parts, name);
+      pauseMs = listDue().length > 0 ? 0 : SCHEDULE_TICK_MS;
     }
   }
   void follow();
