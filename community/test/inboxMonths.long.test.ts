@@ -142,6 +142,7 @@ async function killDuringIntake(table: string, start: () => Promise<unknown>): P
   await until('the intake has begun', async () => countRows('inbox_files') >= count);
   await site.halt('SIGKILL');
   await request;
+  assert.equal(countRows('inbox_files'), count);
   read((register) => register.exec('DROP TRIGGER stall'));
   await site.start();
 }
@@ -235,10 +236,13 @@ test("a kill loses no mail and no job's state, and the schedule goes on", { skip
   await killDuringIntake('inbox_files', () => site.call('jobs_run', { name: MAILBOX }));
   assert.deepEqual(await findJob(FTPS), before);
   const all = readdirSync(originals).length;
-  assert.ok(countRows('sources') < all);
-  clock.jumpTo(Date.now() + 16 * MINUTE_MS);
   await until('the schedule has fetched', async () => countRows('sources') === all);
+  await fetchAll(MAILBOX);
+  // The next round comes by the clock, and ends before the next test changes the password.
+  clock.jumpTo(Date.now() + 16 * MINUTE_MS);
   await site.signIn();
+  const jumpedMs = Date.now() - MINUTE_MS;
+  await until('the next round', async () => ((await findJob(MAILBOX)).lastMs ?? 0) > jumpedMs);
   assertEachImportedOnce();
 });
 
@@ -259,6 +263,8 @@ test('overlapping Swiss files arrive despite a kill and a changed password', { s
   for (let first = MAY; first < JUNE; first += 3) if (first !== MAY + 9) publish(first);
   forgetLogin();
   await killDuringIntake('inbox_marks', () => site.call('jobs_run', { name: FTPS }));
+  // The restart has resumed the fetch, which must not meet the new password first.
+  await fetchAll(FTPS);
   ftps.setPassword('another folder secret');
   forgetLogin();
   await assertRefusedLogin(FTPS);
