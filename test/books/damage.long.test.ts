@@ -1,7 +1,7 @@
 // Reliability D31: each kind of damage to a sole validator, with what finds and repairs it.
 // The gate runs: /^a damaged record of the state/
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
@@ -36,6 +36,7 @@ import { heightKey, rangeOf, SPACE } from '../../node/src/store/keys.js';
 import { openLevel } from '../../node/src/store/level.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import { listBackupFindings } from '../../operator/src/doctor/backups.js';
+import { PROGRAM } from '../../operator/src/installation.js';
 import { nameFile } from '../../platform/src/fileGroup.js';
 import { until } from '../support/until.js';
 import { APRIL, flipBit, RottenSite } from './rottenSite.js';
@@ -351,6 +352,19 @@ test("the backup's lock and owner are repaired, and another owner is respected",
   mkdirSync(join(rotten.repository, 'chain', '0'.repeat(16)));
   writeFileSync(owner, `busbar backups 1 ${'0'.repeat(16)}\n`);
   await assert.rejects(backUpNow(), { message: /another machine/ });
+});
+
+test('after damage has made LevelDB abort a start, the next start rebuilds the store', async () => {
+  const kv = await openLevel(store);
+  await kv.compact({ from: Uint8Array.of(0), to: Uint8Array.of(0xff) });
+  await kv.close();
+  const [table = assert.fail()] = listInStore(/\.ldb$/);
+  // The first key of a table is the tip's, of 9 bytes. A length of 1 fails an assertion.
+  flipBit(table, readFileSync(table).indexOf(Uint8Array.of(0, 9)) + 1, 3);
+  const args = [PROGRAM, 'start', '--dir', dir];
+  assert.equal(spawnSync(process.execPath, args, { timeout: 60_000 }).signal, 'SIGABRT');
+  await rotten.start();
+  assert.match(readReport(), /have been repaired/);
 });
 
 test('a start finishes a rebuild that was cut off between its two renames', async () => {

@@ -100,22 +100,24 @@ async function rebuild(opening: Opening, damage: string, isUsable: boolean): Pro
   return true;
 }
 
-/** For damage that is on record, which a start may not notice. Throws STORE_DAMAGED. */
-async function repairNoted(opening: Opening): Promise<void> {
+/**
+ * For damage that is on record, which a start may not notice. Returns it if the newest blocks or
+ * the state stay damaged.
+ */
+async function repairNoted(opening: Opening): Promise<string | undefined> {
   const { genesis, dataDir } = opening;
   const unusable = await inspectStore(dataDir, { genesis, isBrief: true });
-  if (unusable !== undefined) {
-    if (await rebuild(opening, unusable, false)) return;
-    throw withWayOut(new ProtocolError('STORE_DAMAGED', unusable), dataDir);
-  }
+  if (unusable !== undefined)
+    return (await rebuild(opening, unusable, false)) ? undefined : unusable;
   // Without a backup nothing can repair an old block, and the watch will report it again.
   const damage = findState(dataDir, 'claim') && (await inspectStore(dataDir, { genesis }));
   if (damage === undefined) recordDamage(dataDir, 'store', { remaining: [] });
   else await rebuild(opening, damage, true);
+  return undefined;
 }
 
-/** Some damage makes LevelDB abort the process, and would do so again at every start. */
-async function checkAfterAbort(dataDir: string): Promise<void> {
+/** Some damage makes LevelDB abort the process at every start. Returns whether that is likely. */
+async function checkAfterAbort(dataDir: string): Promise<boolean> {
   const mark = locateUncheckedMark(dataDir);
   const tables = existsSync(mark) ? await listDamagedTables(join(dataDir, STORE_DIR)) : [];
   if (tables.length > 0) recordDamage(dataDir, 'store', { remaining: [describeTables(tables)] });
@@ -124,6 +126,7 @@ async function checkAfterAbort(dataDir: string): Promise<void> {
   } catch {
     // Opening the store says what is wrong with the disk.
   }
+  return tables.length > 0;
 }
 
 async function open(opening: Opening): Promise<Opened> {
@@ -145,15 +148,17 @@ async function open(opening: Opening): Promise<Opened> {
 export async function openRepairedStore(opening: Opening): Promise<Opened> {
   const { dataDir } = opening;
   if (existsSync(locateRebuilt(dataDir))) swapStores(dataDir);
-  await checkAfterAbort(dataDir);
-  if (findStoreDamage(dataDir) !== undefined) await repairNoted(opening);
+  const wouldAbort = await checkAfterAbort(dataDir);
+  const left = findStoreDamage(dataDir) && (await repairNoted(opening));
+  // Otherwise it tries: the node may go on for long without the damaged part.
+  if (left && wouldAbort) throw withWayOut(new ProtocolError('STORE_DAMAGED', left), dataDir);
   let opened: Opened;
   try {
     opened = await open(opening);
   } catch (error) {
     if (!isStoreDamage(error)) throw error;
     recordDamage(dataDir, 'store', { remaining: [describeDamage(error)] });
-    if (!(await rebuild(opening, describeDamage(error), false))) throw error;
+    if (left || !(await rebuild(opening, describeDamage(error), false))) throw error;
     return open(opening);
   }
   // Damage to the end of LevelDB's log takes the newest blocks away without an error.
