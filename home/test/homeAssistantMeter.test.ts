@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { DAY_MS } from '../../core/src/time.js';
 import { createTempFolder } from '../../test/support/tempFolder.js';
 import { until } from '../../test/support/until.js';
 import { readFirstValue } from '../src/meters/firstValue.js';
@@ -79,6 +80,58 @@ test('a wrong sensor is refused with advice', async () => {
   ])
     assert.ok(!meterForm.safeParse({ ...METER, ...change }).success, JSON.stringify(change));
   assert.ok(behindForm.safeParse({ kind: 'homeAssistant', export: 'sensor.roof' }).success);
+});
+
+const ago = (days: number): string => new Date(Date.now() - days * DAY_MS).toISOString();
+const HELPER = { state_class: 'total_increasing', last_period: '0', last_reset: ago(0.01) };
+const RESETTING = [
+  [{ ...HELPER, next_reset: '2031-01-09T00:00:00+01:00' }, 'resets, next at 2031-01-08T23:00Z'],
+  [{ ...HELPER, 'cron pattern': '0 0 * * *' }, 'resets on the schedule "0 0 '],
+  [{ ...HELPER, last_period: '12.5' }, `was reset at ${HELPER.last_reset.slice(0, 16)}Z`],
+  [{ state_class: 'total', last_reset: ago(300) }, 'was reset at'],
+] as const;
+
+test('a sensor that resets is refused and not listed, but one that began once is', async () => {
+  process.env.SUPERVISOR_TOKEN = states.token;
+  const isListed = async () => (await listEnergySensors()).some(({ id }) => id === 'sensor.in');
+  for (const [attributes, reset] of RESETTING) {
+    states.set('sensor.in', '6.42 kWh', attributes);
+    await assert.rejects(read(), {
+      code: 'METER_FAULT',
+      message: RegExp(`^sensor.in: .*${reset}`),
+    });
+    assert.equal(await isListed(), false);
+  }
+  const begun = [ago(400), '1970-01-01T00:00:00+00:00', null, 'None'];
+  for (const attributes of [HELPER, ...begun.map((time) => ({ last_reset: time }))]) {
+    states.set('sensor.in', '6.42 kWh', attributes);
+    assert.deepEqual([await read(), await isListed()], [[6420n, 0n], true]);
+  }
+});
+
+test('a home that has such a sensor warns once, and reads it only until it resets', async (t) => {
+  const heard: (bigint | string)[] = [];
+  const own = { atMs: Date.now() - DAY_MS, importWh: 5000n, exportWh: 0n };
+  states.set('sensor.in', '6 kWh', { last_reset: ago(200) });
+  const meter = await openMeter(meterForm.parse(METER), {
+    dir,
+    now: Date.now,
+    chainAt: (ms) => ms,
+    began: own,
+    everyMs: 1000,
+    findCounted: () => ({ own }),
+    take: ({ importWh }) => heard.push(importWh),
+    trouble: (why) => heard.push(/was reset/.exec(why)?.[0] ?? why),
+  });
+  t.after(() => meter.close());
+  await until('the first value', () => heard.includes(6000n));
+  for (const days of [200, 0.5]) {
+    const { length } = heard;
+    states.set('sensor.in', '7 kWh', { last_reset: ago(days) });
+    meter.readAgain?.();
+    await until('the next turn', () => heard[length]);
+  }
+  assert.deepEqual(heard, ['was reset', 6000n, 7000n, 'was reset']);
 });
 
 test("the add-on's token goes only to the Supervisor", async () => {

@@ -63,7 +63,7 @@ export async function readFirstValue(
       signal?.addEventListener('abort', () => trouble(CANCELLED));
       const began = { atMs: Date.now(), importWh: 0n, exportWh: 0n };
       const clock = { now: Date.now, chainAt: (wallMs: number) => wallMs, everyMs: SLOW_MS };
-      const context = { dir, began, needs, take, trouble, ...clock };
+      const context = { dir, began, needs, take, trouble, isTrial: true, ...clock };
       opening = openMeter(settings, context).then((opened) => {
         meter = opened;
       }, fail);

@@ -1,7 +1,8 @@
 // Home Assistant's energy sensors as a meter, through its REST API. Unlike its statestream, the API
 // also answers while a register stands still.
 import { z } from 'zod';
-import { ExplainedError } from '../../../messages/src/explainedError.js';
+import { DAY_MS } from '../../../core/src/time.js';
+import { ExplainedError, formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { JsonClient, shownUrl } from './http/client.js';
 import { findSupervisor } from './http/supervisor.js';
@@ -33,6 +34,16 @@ const MAX_LIST_BYTES = 16 << 20;
 /** The sensors that a home announces. Read as its meter, they would stand still for ever. */
 const OWN_SENSOR = /[._]busbar_.*(meter_(im|ex)port|energy_(from|to)_(grid|neighbours))/;
 
+/** A yearly total resets within this time. An older `last_reset` is when the counting began. */
+const MAX_CYCLE_MS = 367 * DAY_MS;
+
+const moment = z
+  .string()
+  .transform((text) => Date.parse(text))
+  .pipe(z.number())
+  .optional()
+  .catch(undefined);
+
 const entityForm = z.object({
   entity_id: z.string(),
   state: z.string(),
@@ -40,6 +51,11 @@ const entityForm = z.object({
     unit_of_measurement: z.string().catch(''),
     state_class: z.string().catch(''),
     friendly_name: z.string().catch(''),
+    last_reset: moment,
+    // Only a Utility Meter helper has these. Older versions give its cycle, not `next_reset`.
+    next_reset: moment,
+    'cron pattern': z.string().catch(''),
+    last_period: z.coerce.number().optional().catch(undefined),
   }),
 });
 type Entity = z.output<typeof entityForm>;
@@ -72,7 +88,37 @@ function parseEnergy({ entity_id: id, state, attributes }: Entity): bigint {
   return parseRegister(Number(state) * factor, 'Wh', id);
 }
 
+const formatMinute = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16)}Z`;
+
+/** Names the sensor's reset; undefined: it shows no sign of one. */
+function explainReset({ attributes }: Entity): Explanation | undefined {
+  const { last_reset: lastMs, next_reset: nextMs, 'cron pattern': cycle } = attributes;
+  if (nextMs !== undefined)
+    return explain('errors.meter.sensorResets', { time: formatMinute(nextMs) });
+  if (cycle !== '') return explain('errors.meter.sensorCycle', { cycle: cycle.slice(0, 40) });
+  // A helper that has never been reset gives its creation as `last_reset`.
+  if (lastMs === undefined || attributes.last_period === 0) return undefined;
+  if (Date.now() - lastMs > MAX_CYCLE_MS) return undefined;
+  return explain('errors.meter.sensorWasReset', { time: formatMinute(lastMs) });
+}
+
+/**
+ * A home that already uses such a sensor reads it up to its next reset. Later values would count
+ * again once they passed the old total, and the energy in between would never be billed.
+ */
+function checkReset(entity: Entity, context: MeterContext): Explanation | undefined {
+  const why = explainReset(entity);
+  if (why === undefined) return undefined;
+  const [resetMs, countedMs] = [entity.attributes.last_reset, context.findCounted?.()?.own?.atMs];
+  const isSinceCounted =
+    resetMs !== undefined && countedMs !== undefined && context.chainAt(resetMs) > countedMs;
+  const fault = explainAt(entity.entity_id, why);
+  if (context.isTrial || isSinceCounted) throw meterFault(fault);
+  return fault;
+}
+
 export function openHomeAssistant(settings: HomeAssistantSettings, context: MeterContext): Meter {
+  const warned = new Set<string>();
   const readSensor = async (id: string): Promise<bigint> => {
     // This may throw only here: a home that was restored outside the add-on must still start.
     const { client, statesUrl } = connect(settings, context.dir);
@@ -80,7 +126,13 @@ export function openHomeAssistant(settings: HomeAssistantSettings, context: Mete
     const statuses = { 401: explain('errors.meter.sensorToken'), 404: missing };
     const entity = entityForm.safeParse(await client.get(`${statesUrl}/${id}`, { statuses }));
     if (!entity.success) throw meterFault(explainAt(id, missing));
-    return parseEnergy(entity.data);
+    const energy = parseEnergy(entity.data);
+    const reset = checkReset(entity.data, context);
+    if (reset !== undefined && !warned.has(id)) {
+      warned.add(id);
+      context.trouble(formatEnglish(reset), reset);
+    }
+    return energy;
   };
   const sumWh = async (ids: string | string[] | undefined): Promise<bigint> =>
     sumRegistersWh(await Promise.all(listRegisters(ids).map(readSensor)));
@@ -120,6 +172,6 @@ export async function listEnergySensors(): Promise<EnergySensor[]> {
   const states = await client.get(statesUrl, { maxBytes: MAX_LIST_BYTES });
   return (Array.isArray(states) ? states : [])
     .flatMap((state) => entityForm.safeParse(state).data ?? [])
-    .filter(isRegister)
+    .filter((entity) => isRegister(entity) && explainReset(entity) === undefined)
     .map(describeSensor);
 }

@@ -43,6 +43,8 @@ export interface MeterContext {
   /** For netting; returns undefined while a new folder does not know what the chain has. */
   readonly findCounted?: () => CountedRegisters | undefined;
   readonly overlapStore?: OverlapStore;
+  /** The meter is only being tested, so what would fail later is refused now. */
+  readonly isTrial?: boolean;
   /** The register that has to be told; absent: import. */
   readonly needs?: 'import' | 'export';
   /** What is wrong with the meter, in English and, where a page can translate it, as data. */
