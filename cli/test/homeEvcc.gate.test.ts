@@ -134,7 +134,7 @@ test('connect reads the old form, keeps a token private and refuses to guess', a
   assert.match((await connect(...token, '--loadpoint', '3')).out, /\(Garage\), 4\.1 kW to 11 kW/);
   const { devices, roof } = readSettings(dir);
   const expected = { tokenFile: 'keys/evcc', batteryModes: ['normal'], loadpoint: 3 };
-  assert.deepEqual(devices?.evcc, { url: evcc.url, ...expected });
+  assert.deepEqual(devices?.evcc, { url: evcc.url, loadpointTitle: 'Garage', ...expected });
   assert.match(JSON.stringify(roof), /"result\.pv\.0\.energy"/);
   assert.equal(statSync(join(dir, 'keys/evcc')).mode & 0o077, 0);
   assert.doesNotMatch(readFileSync(homePaths(dir).settings, 'utf8'), /sesame/);
@@ -243,6 +243,46 @@ test("a held battery is released for evcc's grid charging, and after a power cut
   await passTurns();
   evcc.point.vehicleSoc = 40;
   await waitFor('a plan, although trading is paused', () => listPlans().length > 0);
+});
+
+for (const [kind, stored] of [
+  ['connected now', {}],
+  ['that has only its number', { loadpointTitle: undefined }],
+] as const)
+  test(`a home ${kind} follows its charging point, and never plans another`, async (t) => {
+    const { community, evcc, dir, connect, start, passTurns, listPlans } = await setUp(t);
+    Object.assign(evcc.point, { title: 'Garage', connected: false, vehicleName: '' });
+    const tenant = { ...evcc.point, title: 'Tenant', connected: true };
+    const first = await start(stored);
+    await passTurns();
+    await first.close();
+    evcc.loadpoints.unshift(tenant);
+    const program = await community.start(dir);
+    await passTurns();
+    assert.deepEqual(listPlans(), []);
+    evcc.point.connected = true;
+    await waitFor('a plan', () => listPlans().length > 0);
+    assert.match(listPlans().join(), /^POST loadpoints\/2\/plan\/energy\/[^,]+$/);
+    assert.match((await connect()).out, /charging point 2 \(Garage\)/);
+
+    evcc.point.connected = false;
+    await passTurns();
+    evcc.loadpoints.splice(1, 1, { ...tenant, title: 'Visitors' });
+    const note = /no charging point "Garage".*connect/;
+    await waitFor('a note', () => note.test(program.status.attention.join()));
+    evcc.loadpoints.pop();
+    await passTurns();
+    assert.equal(listPlans().length, 1);
+    assert.equal((await connect()).code, 'USAGE', 'the only one that is left is not assumed');
+    assert.match((await connect('--loadpoint', '1')).out, /\(Tenant\)/);
+  });
+
+test('charging points with one title are refused, or named in a warning', async (t) => {
+  const { evcc, connect, start } = await setUp(t);
+  const program = await start();
+  evcc.loadpoints.push({ ...evcc.point });
+  await waitFor('a note', () => /same title/.test(program.status.attention.join()));
+  assert.equal((await connect('--loadpoint', '2')).code, 'CONFIG');
 });
 
 test('in a sharing community the car gets its plan, and the battery is left alone', async (t) => {

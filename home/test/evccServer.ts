@@ -91,11 +91,13 @@ export class MockEvcc {
     if (mode !== undefined && this.battery.controllable) this.external = mode;
     if (command === 'DELETE batterymode' && this.external !== 'unknown') this.expireMode();
     if (command.includes(' batterymode')) return [200, MODES.indexOf(this.external)];
-    const plan = /^POST (?:vehicles\/golf\/plan\/(soc)|loadpoints\/1\/plan\/energy)\/(.+)\/(.+)$/;
-    const [, soc, value, end] = plan.exec(command) ?? [];
-    if (end === undefined) return [404, {}];
+    const plan =
+      /^POST (?:vehicles\/golf\/plan\/(soc)|loadpoints\/(\d)\/plan\/energy)\/(.+)\/(.+)$/;
+    const [, soc, number, value, end] = plan.exec(command) ?? [];
+    const point = soc ? this.point : this.loadpoints[Number(number) - 1];
+    if (end === undefined || point === undefined) return [404, {}];
     const start = new Date(Date.parse(end) - HOUR_MS).toISOString();
-    Object.assign(this.point, {
+    Object.assign(point, {
       effectivePlanTime: end,
       planProjectedStart: start,
       planProjectedEnd: end,

@@ -77,6 +77,8 @@ export const evccForm = z.strictObject({
     .optional(),
   /** The car's charging point, counted from 1; absent: the car is not evcc's. */
   loadpoint: z.int().min(1).optional(),
+  /** Its title in evcc, which numbers its charging points anew when one is removed. */
+  loadpointTitle: z.string().optional(),
   everySeconds: z.number().min(0.05).max(MAX_EVCC_SECONDS).optional(),
 });
 export type EvccSettings = z.output<typeof evccForm>;

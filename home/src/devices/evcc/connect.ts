@@ -11,15 +11,8 @@ import { changeSettings, readSettings, type SettingsChanges } from '../../folder
 import { secretIn } from '../../meters/secret.js';
 import { isInvoiced } from '../../money/invoiced.js';
 import { type DeviceSettings, devicesForm, type EvccSettings, evccForm } from '../settings.js';
-import {
-  computePowers,
-  EvccApi,
-  type EvccState,
-  findVehicle,
-  formatStateUrl,
-  isForCars,
-  type Loadpoint,
-} from './api.js';
+import { computePowers, EvccApi, type EvccState, findVehicle, formatStateUrl } from './api.js';
+import { findChargingPoint, listChargingPoints, warnOfSharedTitle } from './chargingPoint.js';
 
 export interface ConnectOptions {
   readonly dir: string;
@@ -82,24 +75,14 @@ function findBattery({ battery }: EvccState, { devices }: Written, isSharing: bo
   };
 }
 
-interface ChargingPoint {
-  readonly point: Loadpoint;
-  /** Counted from 1. */
-  readonly loadpoint: number;
-  readonly title: string;
-}
-
-export const listChargingPoints = ({ loadpoints }: EvccState): ChargingPoint[] =>
-  loadpoints
-    .map((point, i) => ({ point, loadpoint: i + 1, title: oneLine(point.title ?? '') }))
-    .filter(({ point }) => isForCars(point));
-
 function findCar(state: EvccState, { devices }: Written, wanted: number | undefined): Finding {
   const points = listChargingPoints(state);
-  const number = wanted ?? (devices?.evcc as EvccSettings | undefined)?.loadpoint;
+  const earlier: Partial<EvccSettings> = devices?.evcc ?? {};
   if (points.length === 0 && wanted === undefined) return { text: 'no charging point' };
-  const only = points.length === 1 && wanted === undefined ? points[0] : undefined;
-  const chosen = only ?? points.find(({ loadpoint }) => loadpoint === number);
+  // If the owner's charging point is gone, the one that is left may be a neighbour's.
+  const isObvious = points.length === 1 && (wanted ?? earlier.loadpointTitle) === undefined;
+  const choice = wanted === undefined ? earlier : { loadpoint: wanted };
+  const chosen = isObvious ? points[0] : findChargingPoint(state, choice);
   if (chosen === undefined) {
     const list = points.map(({ loadpoint, title }) => `${loadpoint} (${title})`).join(', ');
     throw new ProtocolError(
@@ -111,13 +94,15 @@ function findCar(state: EvccState, { devices }: Written, wanted: number | undefi
   const powers = computePowers(point, findVehicle(state, point));
   if (powers === undefined)
     throw new ProtocolError('NOT_READY', 'evcc has not read its charger yet: try again shortly');
+  const ambiguity = warnOfSharedTitle(state, chosen);
+  if (ambiguity !== undefined) throw new ProtocolError('CONFIG', ambiguity);
   const car = point.connected ? 'car plugged in' : 'no car';
   const range = `${formatKw(powers.leastW)} to ${formatKw(powers.mostW)}`;
   return {
     text: `charging point ${loadpoint} (${title}), ${range}, ${car}`,
     settings: devices?.car ?? { ...ASSUMED_CAR, mostKw: Number(powers.mostW) / 1000 },
     assumed: devices?.car ? {} : ASSUMED_CAR,
-    evcc: { loadpoint },
+    evcc: { loadpoint, loadpointTitle: title },
   };
 }
 
@@ -203,7 +188,8 @@ function findGrid(state: EvccState, { meter }: Written, isWanted: boolean, poll:
 }
 
 function parseAccess(url: string, options: ConnectOptions, { devices }: Written): EvccSettings {
-  const { batteryModes: _, loadpoint: __, ...earlier } = (devices?.evcc ?? {}) as EvccSettings;
+  const written = (devices?.evcc ?? {}) as EvccSettings;
+  const { batteryModes: _, loadpoint: __, loadpointTitle: ___, ...earlier } = written;
   const parsed = evccForm.safeParse({
     // A token is for one address only.
     ...(earlier.url === url && earlier),

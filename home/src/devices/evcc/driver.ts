@@ -12,7 +12,7 @@ import { type HomeEvents, timeText } from '../../../../client/src/events.js';
 import { readTerms } from '../../folder/terms.js';
 import type { EvccSettings } from '../settings.js';
 import type { Showing } from '../shown.js';
-import { EvccApi, type EvccState, findVehicle, isForCars } from './api.js';
+import { EvccApi, type EvccState, findVehicle } from './api.js';
 import {
   type CarAtPoint,
   createCarReport,
@@ -20,6 +20,12 @@ import {
   hasUnknownMode,
   isChargeUnknown,
 } from './car.js';
+import {
+  type ChargingPoint,
+  findChargingPoint,
+  saveChargingPoint,
+  warnOfSharedTitle,
+} from './chargingPoint.js';
 import { formatCount } from '../../../../core/src/plural.js';
 
 export interface EvccOptions extends Showing {
@@ -59,11 +65,16 @@ export class EvccDriver {
   readonly #counted = { takenWh: 0, givenWh: 0, atMs: Number.NEGATIVE_INFINITY };
   #deadlineMs: number;
   #hasSwitched: boolean;
+  /** The settings with the charging point as it was last seen, and as home.json has it. */
+  #seen: EvccSettings;
+  #saved: EvccSettings;
 
   /** Throws FILE_FORMAT. */
   constructor(options: EvccOptions) {
     this.#options = options;
     this.#api = new EvccApi(options.dir, options.settings);
+    this.#seen = options.settings;
+    this.#saved = options.settings;
     const kept = new Map(options.keep.entries());
     this.#deadlineMs = Number(kept.get(HANDED_OVER) ?? 0);
     this.#hasSwitched = kept.has(SWITCHED);
@@ -200,15 +211,19 @@ export class EvccDriver {
 
   /** Returns what the owner should know. */
   async #driveCar(state: EvccState): Promise<string | undefined> {
-    const { car, settings, home, take } = this.#options;
-    const { loadpoint } = settings;
-    if (car === undefined || loadpoint === undefined) return undefined;
-    const point = state.loadpoints[loadpoint - 1];
-    if (point === undefined || !isForCars(point))
+    const { car, home, take } = this.#options;
+    if (car === undefined || !this.drives('car')) return undefined;
+    const found = findChargingPoint(state, this.#seen);
+    this.#troubles.set('evcc title', found && warnOfSharedTitle(state, found));
+    if (found === undefined) {
+      const { loadpoint, loadpointTitle: title } = this.#seen;
       throw new ProtocolError(
         'CONFIG',
-        `there is no charging point ${loadpoint} for a car: run busbar home connect evcc again`,
+        `there is no charging point ${title ? `"${title}"` : loadpoint} for a car, so the car ` +
+          'gets no plan: connect again under Settings, evcc, or with busbar home connect evcc',
       );
+    }
+    const { point, loadpoint } = found;
     const warning =
       `the home does not know evcc's charging mode "${point.mode}", and plans as for "smart": ` +
       'update Busbar, or choose another mode in evcc';
@@ -217,6 +232,7 @@ export class EvccDriver {
     const { clock } = home;
     const report = createCarReport(at, (ms) => Math.round((ms - clock.wallAt(0)) * clock.rate));
     if (report === undefined) return undefined;
+    await this.#try('evcc settings', async () => this.#follow(found));
     take('car', report);
     if (point.connected !== true) return this.#noteDeadline(0);
     if (point.mode === 'off')
@@ -228,6 +244,18 @@ export class EvccDriver {
       );
     if (point.mode === 'now' || point.vehicleDetectionActive) return undefined;
     return this.#handOver(at, loadpoint);
+  }
+
+  /** Settings that have only a number get the title that evcc first shows under it. */
+  #follow(found: ChargingPoint): undefined {
+    const { loadpoint, title } = found;
+    if (loadpoint !== this.#seen.loadpoint || title !== this.#seen.loadpointTitle) {
+      this.#seen = { ...this.#seen, loadpoint, loadpointTitle: title };
+      this.#log(`the car's charging point in evcc is "${title}", now number ${loadpoint}`);
+    }
+    if (this.#saved === this.#seen) return;
+    saveChargingPoint(this.#options.dir, this.#saved, found);
+    this.#saved = this.#seen;
   }
 
   /** Once for each stay and deadline, so that the owner can change or delete the plan. */

@@ -11,13 +11,13 @@ import type { RunningSignal } from '../../run/signal.js';
 import type { ApplySettings } from '../../run/supervisor.js';
 import { formatEvccSettings } from '../../signal/evcc.js';
 import { devicesForm } from '../settings.js';
+import { listChargingPoints } from './chargingPoint.js';
 import {
   connectEvcc,
   findEvccUrl,
   hasGridRegisters,
   hasRoofRegisters,
   isReadFromEvcc,
-  listChargingPoints,
   reachEvcc,
   type Written,
 } from './connect.js';
