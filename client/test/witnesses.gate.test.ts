@@ -38,7 +38,7 @@ function connect(layout: string, account?: string) {
   const wire = { calls: [] as string[], bytes: 0, alter: (update: Update) => update };
   const call = async (method: string, params: object) => {
     const request = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
-    const text = (await dispatch(request, { session } as never)) ?? '';
+    const text = String(await dispatch(request, { session } as never));
     const { result, error } = JSON.parse(text);
     wire.calls.push(method);
     wire.bytes += text.length;

@@ -48,7 +48,7 @@ test('money, orders, readings, bill and contracts of a home are proved', async (
     });
     return async (method: string, params: object) => {
       const text = await home(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }));
-      return (JSON.parse(text ?? '') as { result: Record<string, unknown> }).result;
+      return (JSON.parse(String(text)) as { result: Record<string, unknown> }).result;
     };
   };
   const account = printAccount(run.id('sun'));
@@ -76,5 +76,5 @@ test('a call that blocks the home for long does not lock out its owner', async (
   const options = { account: new Uint8Array(20), evcc: {}, keeper: {}, phones: {}, programs: {} };
   const home = household({ ...options, setup: { my_payee: block } } as never, assert.ifError);
   const request = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'my_payee', params: {} });
-  for (let call = 0; call < 2; call++) assert.match((await home(request)) ?? '', /timed-out/);
+  for (let call = 0; call < 2; call++) assert.match(String(await home(request)), /timed-out/);
 });

@@ -87,7 +87,7 @@ test('a paired phone may read, but may not set the home up', async (t) => {
   for (const method of ['my_meter', 'my_meter_try', 'my_meter_save', 'my_payee_set'])
     assert.match((await post(address, { token, body: create(method) })).text, /RPC_TOKEN/, method);
   const asked = { path: '/', text: JSON.stringify(create('my_meter')), signature: undefined };
-  assert.match((await reception.answer(asked)).text ?? '', /"kind":"post"/);
+  assert.match(String((await reception.answer(asked)).text), /"kind":"post"/);
 });
 
 test('a phone with the code gets in until it is removed; nobody else learns a thing', async (t) => {

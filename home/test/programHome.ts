@@ -69,7 +69,9 @@ export class ProgramHome {
 
   /** Without a token's id, the member calls. */
   async post(request: object, token?: string): Promise<Reply> {
-    return JSON.parse((await this.#life.respond(JSON.stringify(request), false, token)) ?? '{}');
+    return JSON.parse(
+      String((await this.#life.respond(JSON.stringify(request), { program: token })) ?? '{}'),
+    );
   }
 
   readonly member: Call = createCall((request) => this.post(request));

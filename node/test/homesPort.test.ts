@@ -24,6 +24,7 @@ import { quietLog, uncounted } from './cluster.js';
 import { FakeView } from './fakeView.js';
 import { HOME_PROTOCOL, TextStream } from '../../rpc/src/server/textStream.js';
 import { person, testGenesis } from '../../state/test/harness.js';
+import { writeBatch } from '../../test/support/flood.js';
 import { until } from '../../test/support/until.js';
 
 const listen = '/ip4/127.0.0.1/tcp/0';
@@ -143,4 +144,26 @@ test('joining 1.5: who has a place keeps it when all are taken', async () => {
   await sleep(200);
   assert.equal(first.status, 'open');
   assert.match(await ask(await dial('bob', homes)), /reached its limit of connected homes/);
+});
+
+test('joining 1.5: a home that does not read waits, is logged, and loses nothing', async () => {
+  const { methods, port } = served(view);
+  const result = 'x'.repeat(2 ** 20);
+  const large = { ...(methods.node_status ?? assert.fail()), call: () => result };
+  const warnings: unknown[] = [];
+  const homes = await serve({
+    answers: { port, methods: { ...methods, node_status: large } },
+    log: { ...quietLog, warn: (_, message) => warnings.push(message) },
+  });
+  const opened = await (await dial('ann', homes)).newStream(HOME_PROTOCOL);
+  const stream = new TextStream(opened, { maxBytes: 2 ** 22 });
+  const expected = JSON.stringify([0, 1, 2].map((id) => ({ jsonrpc: '2.0', id, result })));
+  const received: boolean[] = [];
+  stream.on('message', (text) => received.push(text === expected));
+  stream.pause();
+  for (let i = 0; i < 7; i++) stream.send(writeBatch(3, 'node_status'));
+  assert.match(String(await until('the limit', () => warnings[0])), /the home bb1\w+ has reached/);
+  stream.resume();
+  await until('all responses', () => received.length === 7);
+  assert.ok(received.every(Boolean));
 });

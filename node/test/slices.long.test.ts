@@ -136,14 +136,13 @@ function connect(view: NodeView) {
     accounts: new Set(),
     reads,
     vital: new CountedBudget(new Share()),
-    sockets: new Set(),
   };
   const dispatch = createDispatch({ methods: served(view).methods });
   const call = (method: string, params: object): Promise<string | undefined> =>
     dispatch(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }), {
       session,
       subscriber: undefined,
-    });
+    }).then(String);
   return { reads, call };
 }
 

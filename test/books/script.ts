@@ -14,6 +14,7 @@ import { writePlainJson } from '../../community/src/console/server/plainJson.js'
 import { answerRpc } from '../../community/src/console/server/rpc.js';
 import type { Office } from '../../community/src/register/office.js';
 import { readTaggedJson } from '../../rpc/src/protocol/taggedJson.js';
+import { MemoryQuota } from '../../rpc/src/server/memoryQuota.js';
 
 const GRANT = { name: 'script', operator: 'treasurer', scopes: SCOPES, isReadOnly: false };
 
@@ -28,7 +29,16 @@ export async function callRepeatedly(office: Office, method: string, params: obj
   const jobs = new Jobs({ config: office.config, seed: new Uint8Array() });
   const calls = new Calls({ forOperator: office, ...office }, jobs, log);
   const key = randomUUID();
-  const context = { calls, log, key, requireGrant: () => GRANT, waitMs: undefined, onReplay() {} };
+  const claim = new MemoryQuota({ client: 'script' }).tryToAdmit(0) ?? assert.fail();
+  const context = {
+    calls,
+    claim,
+    log,
+    key,
+    requireGrant: () => GRANT,
+    waitMs: undefined,
+    onReplay() {},
+  };
   const text = writePlainJson({ jsonrpc: '2.0', id: 1, method, params });
   const send = async () => JSON.parse((await answerRpc(text, context)) ?? '');
   const [first, ...repeats] = [...(await Promise.all([send(), send()])), await send()];

@@ -158,7 +158,11 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
   community: [
     ...CLIENT_IMPORTS,
     { to: 'operator' },
-    { to: 'rpc', from: /^community\/src\/console\/server\//, only: /^rpc\/src\/server\/page\.ts$/ },
+    {
+      to: 'rpc',
+      from: /^community\/src\/console\/server\//,
+      only: /^rpc\/src\/server\/(page|httpAdmission|memoryQuota)\.ts$/,
+    },
     {
       to: 'node',
       from: /^community\/src\/backups\//,

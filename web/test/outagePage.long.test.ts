@@ -91,7 +91,9 @@ test('light-clients 3.6a: a halt, and the totals after it', { skip: noBrowser },
   const { community, ann, log, tab, open, findTotal } = await openStreet(t);
   const listOutages = (): string[] => log.filter((line) => line.includes('trading has paused'));
   const fetchStatus = async (): Promise<HomeStatus> =>
-    JSON.parse((await ann.answer({ path: '/status', text: '', signature: undefined })).text ?? '');
+    JSON.parse(
+      String((await ann.answer({ path: '/status', text: '', signature: undefined })).text),
+    );
   await open('Market');
   await tab.locator('.folded > summary').click();
 

@@ -6,6 +6,7 @@ import { isIP, Socket } from 'node:net';
 import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { calledName, refuseOrigin } from '../../../rpc/src/server/guard.js';
+import type { MemoryQuota } from '../../../rpc/src/server/memoryQuota.js';
 import {
   type Answer,
   type Answered,
@@ -28,6 +29,7 @@ export interface PhoneDoorOptions {
   /** By which this computer is called in the network at home. */
   readonly name: string | undefined;
   readonly isKnown: (token: string) => boolean;
+  readonly selectQuota: (token: string) => MemoryQuota;
   /** Throws PHONE_CODE, RPC_LIMIT. */
   readonly pair: (pair: PairRequest) => object;
   /** Of the home. */
@@ -53,8 +55,9 @@ function addressIn(host: string): string | undefined {
 }
 
 function doorOf(options: PhoneDoorOptions): Door {
-  const { name, isKnown, answer } = options;
+  const { name, isKnown, selectQuota, answer } = options;
   return {
+    selectQuota,
     refuse(headers) {
       const address = addressIn(headers.host ?? '');
       const hosts = [name && calledName(name), address].filter((one) => one !== undefined);

@@ -6,6 +6,7 @@ import type { Server } from 'node:https';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { DAY_MS } from '../../../core/src/time.js';
 import type { HomeEvents } from '../../../client/src/events.js';
+import { createQuotas, type FindQuota } from '../../../rpc/src/server/memoryQuota.js';
 import type { HomePaths } from '../folder/paths.js';
 import { type Answer, portFor } from '../serve/listener.js';
 import { ownAddresses, ownName } from './address.js';
@@ -74,6 +75,7 @@ export class Phones {
   readonly #network: Network;
   readonly #book: PhoneBook;
   readonly #pairing: Pairing;
+  readonly #findQuota: FindQuota;
   #opening: Promise<Opened> | undefined;
   #timer: NodeJS.Timeout | undefined;
 
@@ -86,6 +88,7 @@ export class Phones {
       events.tell('warning', 'phones', `${paths.phones} is damaged: add your phones again`),
     );
     this.#pairing = new Pairing(this.#now);
+    this.#findQuota = createQuotas((message) => events.tell('warning', 'phones', message));
     const door = this.#doorOptions;
     options.sharedPort?.attach({
       listener: createPhoneListener(door),
@@ -105,6 +108,8 @@ export class Phones {
       answer: this.#options.answer,
       name: this.#network.name(),
       isKnown: (token) => this.#book.owner(token, this.#now()) !== undefined,
+      selectQuota: (token) =>
+        this.#findQuota(`the phone ${this.#book.owner(token, this.#now())?.name}`),
       pair: (pair) => this.#pair(pair),
     };
   }

@@ -106,8 +106,9 @@ export async function startHome(options: ProgramOptions): Promise<Program> {
   });
   const { applySettings, pause, failed } = supervisor;
   const answer = supervisor.hold(reception.answer);
+  const onLimit = reception.warn;
   // First of all: whoever has the door is the one program of this home.
-  const door: OpenDoor = await openDoor({ dir, paths, port: settings.port, answer });
+  const door: OpenDoor = await openDoor({ dir, paths, port: settings.port, answer, onLimit });
   await supervisor.open().catch(async (error: unknown) => {
     await door.close();
     throw error;
@@ -254,6 +255,7 @@ class Parts {
       signal: this.#signal,
       status: () => this.#checkStatus(),
       restart: restartBelief,
+      warn: (message) => events.tell('warning', 'program', message),
     });
     events.tell('news', 'program', isRestart ? RESTARTED : `${settings.name} has started`);
     if (door.isElsewhere && !isRestart) warnOfPort(loaded, door);

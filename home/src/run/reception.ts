@@ -5,7 +5,13 @@ import { DEVICE_NAMES } from '../../../client/src/agent/devices/names.js';
 import { ProtocolError } from '../../../core/src/errors.js';
 import type { RunningDevices } from '../devices/running.js';
 import { withoutDevice } from '../devices/settings.js';
-import { type Answer, type Answered, type Asked, refusal } from '../serve/listener.js';
+import {
+  type Answer,
+  type Answered,
+  type Asked,
+  type RpcCaller,
+  refusal,
+} from '../serve/listener.js';
 import type { AccessChange } from '../serve/signalPort.js';
 import type { Behind } from './behind.js';
 import type { Meter } from '../meters/meter.js';
@@ -13,7 +19,7 @@ import type { RunningSignal } from './signal.js';
 import type { HomeStatus } from './status.js';
 
 export interface RunningHome {
-  readonly rpc: (text: string, isPhone: boolean, program?: string) => Promise<string | undefined>;
+  readonly rpc: (text: string, caller: RpcCaller) => Promise<Answered['text']>;
   /** undefined: the meter is not one that is told. */
   readonly post: (behind?: Behind) => Meter['post'];
   readonly devices: Pick<RunningDevices, 'hear' | 'plan'> | undefined;
@@ -21,6 +27,7 @@ export interface RunningHome {
   readonly status: () => Promise<HomeStatus>;
   /** Begins again with the checkpoint in the settings. */
   readonly restart: () => void;
+  readonly warn: (message: string) => void;
 }
 
 const json = (value: unknown, status = 200): Answered => ({ status, text: JSON.stringify(value) });
@@ -61,6 +68,8 @@ export class Reception {
     this.#home = home;
   }
 
+  readonly warn = (message: string): void => this.#home?.warn(message);
+
   readonly answer: Answer = async (asked) => {
     const home = this.#home;
     if (home === undefined)
@@ -86,10 +95,7 @@ async function answerAt(home: RunningHome, asked: Asked): Promise<Answered> {
     return json(await home.signal.setUp(parseAccessChange(query)));
   switch (asked.path) {
     case '/':
-      return {
-        status: 200,
-        text: await home.rpc(asked.text, asked.isPhone === true, asked.program),
-      };
+      return { status: 200, text: await home.rpc(asked.text, asked) };
     case '/meter':
       return postMeter(home, asked);
     case '/meter/roof':

@@ -9,6 +9,11 @@ import { basename, dirname } from 'node:path';
 import { connect } from 'node:net';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { refuseOrigin } from '../../../rpc/src/server/guard.js';
+import {
+  createQuotas,
+  type FindQuota,
+  type QuotaOptions,
+} from '../../../rpc/src/server/memoryQuota.js';
 import { readIfThere, writeDurably } from '../folder/durable.js';
 import type { HomePaths } from '../folder/paths.js';
 import { ProgramTokens, UNKNOWN_TOKEN } from '../programs/tokens.js';
@@ -75,14 +80,19 @@ const refusePage = (head: IncomingHttpHeaders, origins: readonly string[]): Answ
     : refusal(403, 'RPC_TOKEN', UNKNOWN_ORIGIN);
 
 /** Whoever reaches the socket is the owner of the folder. */
-const createSocketDoor = (answer: Answer): Door => ({
+const createSocketDoor = (answer: Answer, findQuota: FindQuota): Door => ({
   answer,
+  selectQuota: () => findQuota('a command on this computer'),
   refuse: (head) => refusePage(head, []),
   refuseToken: () => undefined,
 });
 
 /** The member's token opens every path, a meter's only `POSTED`, and a program's only JSON-RPC. */
-function createPortDoor(answer: Answer, paths: HomePaths, programs: ProgramTokens): Door {
+function createPortDoor(
+  { answer, paths }: DoorOptions,
+  programs: ProgramTokens,
+  findQuota: FindQuota,
+): Door {
   const [token, meterToken] = [tokenIn(paths.token), tokenIn(paths.meterToken)];
   const listOrigins = (): readonly string[] => programs.all.flatMap(({ origins }) => origins);
   return {
@@ -90,6 +100,10 @@ function createPortDoor(answer: Answer, paths: HomePaths, programs: ProgramToken
     refuse: (head) => refusePage(head, listOrigins()),
     allowsOrigin: (origin) => listOrigins().includes(origin),
     identify: (given) => programs.identify(given)?.id,
+    selectQuota(given) {
+      const program = programs.identify(given);
+      return findQuota(program ? `the program ${program.name}` : "the member's token");
+    },
     refuseToken(given, path, head) {
       if (same(given, token)) return refusePage(head, []);
       if (same(given, meterToken))
@@ -151,6 +165,7 @@ export interface DoorOptions {
   readonly paths: HomePaths;
   readonly port: number;
   readonly answer: Answer;
+  readonly onLimit?: QuotaOptions['onLimit'];
 }
 
 export interface OpenDoor {
@@ -163,11 +178,13 @@ export interface OpenDoor {
   close(): Promise<void>;
 }
 
-export async function openDoor({ dir, paths, port, answer }: DoorOptions): Promise<OpenDoor> {
-  const own = serverOf(createSocketDoor(answer));
+export async function openDoor(options: DoorOptions): Promise<OpenDoor> {
+  const { dir, paths, port, answer } = options;
+  const findQuota = createQuotas(options.onLimit);
+  const own = serverOf(createSocketDoor(answer, findQuota));
   await hold(own, paths.socket, inUse(dir));
   const programs = new ProgramTokens(paths.programs);
-  const local = serverOf(createPortDoor(answer, paths, programs));
+  const local = serverOf(createPortDoor(options, programs, findQuota));
   const found = await portFor(local, LOCAL, port);
   return {
     url: found === undefined ? undefined : `http://${LOCAL}:${found}`,

@@ -11,13 +11,15 @@ import { ProtocolError } from '../../../core/src/errors.js';
 import { type AccountId, printAccount } from '../../../core/src/ids.js';
 import type { Session } from '../../../rpc/src/server/access.js';
 import { Budget, Share } from '../../../rpc/src/server/budget.js';
-import { createDispatch } from '../../../rpc/src/server/dispatch.js';
+import { createDispatch, type ResponseBody } from '../../../rpc/src/server/dispatch.js';
 import { toJson, Verbatim } from '../../../rpc/src/protocol/encode.js';
+import type { Claim } from '../../../rpc/src/server/memoryQuota.js';
 import type { Method, Methods } from '../../../rpc/src/server/method.js';
 import type { ProvenState } from '../../../client/src/verify/state.js';
 import { createEvccHandlers, type EvccOptions } from '../devices/evcc/handlers.js';
 import { EVCC_METHODS } from '../devices/evcc/methods.js';
 import type { Link, Nodes } from '../../../client/src/nodes.js';
+import type { RpcCaller } from './listener.js';
 import { methodsBy, myMethods } from './myMethods.js';
 import { MY_METHODS, type MyKeeper } from '../../../client/src/my/my.js';
 import { PHONE_METHODS, type PhoneKeeper } from '../phones/methods.js';
@@ -160,14 +162,13 @@ export function householdMethods(options: HouseholdOptions): Methods {
 export function household(
   options: HouseholdOptions,
   onBug: (error: unknown) => void,
-): (text: string, isPhone?: boolean, program?: string) => Promise<string | undefined> {
+): (text: string, caller?: RpcCaller) => Promise<ResponseBody> {
   const share = new Share();
   const phone: Session = {
     scopes: new Set(['read', 'trade']),
     accounts: new Set([printAccount(options.account)]),
     reads: new Budget(share),
     vital: new Budget(share),
-    sockets: new Set(),
   };
   // A slow disk is charged as processing time, and must not lock the owner out of their own home.
   const exempt = new Budget(share, true);
@@ -176,17 +177,17 @@ export function household(
   const methods = householdMethods(options);
   const dispatch = createDispatch({ methods, onBug });
   // Each program has its own budget, so that a busy one does not slow the member's page.
-  const programs = new Map<string, (text: string) => Promise<string | undefined>>();
+  const programs = new Map<string, (text: string, claim?: Claim) => Promise<ResponseBody>>();
   const openProgram = (id: string) => {
     const own = createDispatch({ methods: options.programs.restrict(id, methods), onBug });
     const session = { ...phone, reads: new Budget(share), vital: new Budget(share) };
-    return (text: string) => own(text, { session, subscriber: undefined });
+    return (text: string, claim?: Claim) => own(text, { session, subscriber: undefined, claim });
   };
-  return (text, isPhone, program) => {
+  return (text, { isPhone, program, claim } = {}) => {
     if (program === undefined)
-      return dispatch(text, { session: isPhone ? phone : owner, subscriber: undefined });
+      return dispatch(text, { session: isPhone ? phone : owner, subscriber: undefined, claim });
     const respond = programs.get(program) ?? openProgram(program);
     programs.set(program, respond);
-    return respond(text);
+    return respond(text, claim);
   };
 }

@@ -9,6 +9,12 @@ import type {
   ServerResponse,
 } from 'node:http';
 import { createCorsHeaders } from '../../../rpc/src/server/guard.js';
+import { admitHttp, expectReading } from '../../../rpc/src/server/httpAdmission.js';
+import {
+  type Claim,
+  MEMORY_USED_UP,
+  type MemoryQuota,
+} from '../../../rpc/src/server/memoryQuota.js';
 import { Page, type PageFile } from '../../../rpc/src/server/page.js';
 
 export interface Asked {
@@ -21,12 +27,16 @@ export interface Asked {
   readonly isPhone?: boolean;
   /** Id of the token, if one of the member's programs sent it. */
   readonly program?: string | undefined;
+  /** Counts the memory of a JSON-RPC response. */
+  readonly claim?: Claim | undefined;
 }
+
+export type RpcCaller = Pick<Asked, 'isPhone' | 'program' | 'claim'>;
 
 export interface Answered {
   readonly status: number;
   /** JSON; undefined: none. */
-  readonly text: string | undefined;
+  readonly text: string | Buffer | undefined;
 }
 
 export type Answer = (asked: Asked) => Promise<Answered>;
@@ -43,21 +53,23 @@ export interface Door {
   ) => Answered | undefined;
   /** Returns the id of a token that belongs to one of the member's programs. */
   readonly identify?: (token: string) => string | undefined;
+  /** Returns the quota for the JSON-RPC of a token that was not refused. */
+  readonly selectQuota: (token: string) => MemoryQuota;
   /** Whether the pages of this other origin may post. */
   readonly allowsOrigin?: (origin: string) => boolean;
 }
 
 const MAX_BODY_BYTES = 1024 * 1024;
-const MAX_CONNECTIONS = 64;
+const MAX_CONNECTIONS = 96;
 const SENDING_MS = 10_000;
 
 /** Every door of the home gives the same files. */
 const page = new Page();
 
 /** Clients of JSON-RPC look for the code in `data`. */
-export const refusal = (status: number, code: string, message: string): Answered => ({
+export const refusal = (status: number, code: string, message: string, data = {}): Answered => ({
   status,
-  text: JSON.stringify({ error: { code, message, data: { code } } }),
+  text: JSON.stringify({ error: { code, message, data: { ...data, code } } }),
 });
 
 /** undefined where it is too long. */
@@ -89,7 +101,11 @@ function refusalOf({ headers, method, url = '/' }: IncomingMessage, door: Door) 
   return method === 'POST' ? undefined : refusal(405, 'USAGE', 'expected a POST request');
 }
 
-async function serve(request: IncomingMessage, door: Door): Promise<Answered | PageFile> {
+async function serve(
+  request: IncomingMessage,
+  response: ServerResponse,
+  door: Door,
+): Promise<Answered | PageFile> {
   const { headers, url = '/' } = request;
   const foreign = door.refuse(headers);
   if (foreign !== undefined) return foreign;
@@ -106,16 +122,25 @@ async function serve(request: IncomingMessage, door: Door): Promise<Answered | P
   if (refused !== undefined) return refused;
   // Before the body is read: a token that is revoked meanwhile must not pass for the member's.
   const program = door.identify?.(readToken(headers));
+  const quota = url === '/' ? door.selectQuota(readToken(headers)) : undefined;
+  const exchange = { request, response, maxConnections: MAX_CONNECTIONS };
+  const claim = quota && (await admitHttp(quota, exchange));
+  if (quota !== undefined && claim === undefined)
+    return refusal(429, 'RPC_LIMIT', MEMORY_USED_UP, quota.describeLimit());
   const text = await textOf(request);
   if (text === undefined)
     return refusal(413, 'RPC_LIMIT', `the request body may have at most ${MAX_BODY_BYTES} bytes`);
   const signature = headers['x-signature'];
-  return door.answer({
+  const asked: Asked = {
     path: url,
     program,
+    claim,
     text,
     signature: typeof signature === 'string' ? signature : undefined,
-  });
+  };
+  if (claim === undefined) return door.answer(asked);
+  claim.shrinkRequest(text.length);
+  return claim.during(() => door.answer(asked)).finally(() => expectReading(response));
 }
 
 function send(response: ServerResponse, answered: Answered | PageFile): void {
@@ -132,7 +157,7 @@ export const listenerOf =
   (incoming, response) => {
     const origin = findCorsOrigin(incoming, door);
     if (origin !== undefined) response.setHeaders(new Headers(createCorsHeaders(origin)));
-    serve(incoming, door).then(
+    serve(incoming, response, door).then(
       (answered) => send(response, answered),
       // The caller broke off: nobody is there to be told.
       () => response.destroy(),

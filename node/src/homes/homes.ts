@@ -14,7 +14,6 @@ import {
   HOME_MAX_CONNECTIONS_OF_KEY,
   HOME_MAX_STRANGERS,
   HOME_MAX_TEXT_BYTES,
-  HOME_MAX_UNREAD_BYTES,
   HOME_VITAL_US,
 } from '../../../core/src/limits.js';
 import {
@@ -72,11 +71,7 @@ const PATIENCE_MS = 5000;
 const PING_MS = 60_000;
 /** Keys may lose their accounts while they are connected. */
 const REVIEW_MS = 10_000;
-const AHEAD: AheadLimits = {
-  calls: HOME_MAX_CALLS,
-  bytes: 2 * HOME_MAX_TEXT_BYTES,
-  unread: HOME_MAX_UNREAD_BYTES,
-};
+const AHEAD: AheadLimits = { calls: HOME_MAX_CALLS, bytes: 2 * HOME_MAX_TEXT_BYTES };
 
 export async function openHomes(options: HomesOptions): Promise<Homes> {
   const door = new Door(options);
@@ -124,7 +119,9 @@ class Door {
   constructor(options: HomesOptions) {
     this.#options = options;
     this.#places = options.places ?? HOME_MAX_CONNECTIONS - HOME_MAX_STRANGERS;
-    this.#callers = new Callers(options.world);
+    this.#callers = new Callers(options.world, (message) =>
+      options.log.warn({ code: 'RPC_LIMIT' }, `homes: ${message}`),
+    );
     const { counters } = options;
     this.#dispatch = createDispatch({
       methods: {

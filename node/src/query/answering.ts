@@ -169,6 +169,7 @@ async function openRpc(
     origins: rpc.others ?? [],
     callers: rpc.origins ?? [],
     onBug: (error) => log.error({ error: String(error) }, 'rpc: a request hit a bug'),
+    onLimit: (message) => log.warn({ code: 'RPC_LIMIT' }, `rpc: ${message}`),
     onCall: counters.rpcCall,
     onRequest: counters.rpcRequest,
   });

@@ -18,7 +18,7 @@ export const drawOwnTokens = (): OwnTokens => ({ operator: drawToken(), guests: 
 export function listOwnTokens({ operator, guests }: OwnTokens): readonly TokenEntry[] {
   const scopes = ['read', 'trade', 'operate'] as const;
   return [
-    { token: operator, scopes, isExempt: true },
-    { token: guests, scopes },
+    { token: operator, scopes, isExempt: true, name: "the console's token for operators" },
+    { token: guests, scopes, name: "the console's token for members and scripts" },
   ];
 }

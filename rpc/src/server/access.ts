@@ -3,6 +3,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { accountIn } from '../../../core/src/ids.js';
 import { Budget, Share } from './budget.js';
+import { MemoryQuota, type QuotaOptions } from './memoryQuota.js';
 
 export const SCOPES = ['read', 'trade', 'operate', 'oversee', 'metrics'] as const;
 
@@ -22,6 +23,8 @@ export interface TokenEntry {
   readonly accounts?: readonly string[];
   /** Never waits for a share of the node's time. No file can set it: see ownTokens.ts of node. */
   readonly isExempt?: boolean;
+  /** For the log; by default its position in the list. */
+  readonly name?: string;
 }
 
 export interface Session {
@@ -33,16 +36,14 @@ export interface Session {
   readonly vital: Budget;
   /** For the reads that precede a reveal; absent: the session reveals no bids. */
   readonly reveals?: Budget;
-  /** Its open WebSockets, or streams of a home. */
-  readonly sockets: Set<Unread>;
 }
 
-export interface Unread {
-  /** Bytes that the client has not taken yet. */
-  readonly bufferedAmount: number;
+/** A session as its transports see it. */
+export interface ClientSession extends Session {
+  readonly memory: MemoryQuota;
 }
 
-export type FindSession = (authorization: string | undefined) => Session | undefined;
+export type FindSession = (authorization: string | undefined) => ClientSession | undefined;
 
 /** What is odd about tokens, for the operator; named by their place in the file. */
 export function doubtsOf(tokens: readonly TokenEntry[]): readonly string[] {
@@ -63,8 +64,12 @@ const digest = (text: string): Buffer => createHash('sha256').update(text).diges
 const NOTHING = digest('');
 
 /** The session that an Authorization header opens, or undefined. */
-export function createAccess(tokens: readonly TokenEntry[], share = new Share()): FindSession {
-  const known = tokens.map((entry) => ({
+export function createAccess(
+  tokens: readonly TokenEntry[],
+  share = new Share(),
+  onLimit?: QuotaOptions['onLimit'],
+): FindSession {
+  const known = tokens.map((entry, i) => ({
     digest: digest(entry.token),
     session: {
       scopes: new Set(entry.scopes),
@@ -72,13 +77,13 @@ export function createAccess(tokens: readonly TokenEntry[], share = new Share())
       reads: new Budget(share, entry.isExempt),
       vital: new Budget(share, entry.isExempt),
       reveals: new Budget(share, entry.isExempt),
-      sockets: new Set<Unread>(),
+      memory: new MemoryQuota({ client: entry.name ?? `token ${i + 1} of rpc.tokens`, onLimit }),
     },
   }));
   return (authorization) => {
     const given = /^Bearer ([\x21-\x7e]{1,256})$/i.exec(authorization ?? '')?.[1];
     const wanted = given === undefined ? NOTHING : digest(given);
-    let session: Session | undefined;
+    let session: ClientSession | undefined;
     for (const entry of known) {
       if (timingSafeEqual(entry.digest, wanted) && given !== undefined) session = entry.session;
     }

@@ -1,5 +1,5 @@
 // One WebSocket, or one stream of a home: requests in, answers and events out. What a slow or
-// greedy client costs is bounded: connections, calls under way, bytes that wait for it,
+// greedy client costs is bounded: connections, calls under way, memory (memoryQuota.ts),
 // subscriptions. A client that is ahead of its answers is not read from, so that nothing piles up.
 import {
   RPC_MAX_BODY_BYTES,
@@ -7,10 +7,12 @@ import {
   RPC_MAX_SOCKETS,
   RPC_PING_MS,
 } from '../../../core/src/limits.js';
-import type { Session, Unread } from './access.js';
+import type { ClientSession } from './access.js';
 import type { Dispatch } from './dispatch.js';
 import { drained, isFull, type Reader } from './drain.js';
 import { faultText, refusal } from '../protocol/envelope.js';
+import type { Claim, Unread } from './memoryQuota.js';
+import type { Subscriber } from './method.js';
 import type { NodePort } from './ports.js';
 import { createSubscriptions } from './subscriptions.js';
 
@@ -19,31 +21,29 @@ export interface ClientSocket extends Unread {
   readonly OPEN: number;
   readonly readyState: number;
   readonly isPaused: boolean;
-  send(text: string): void;
+  send(text: string | Buffer, options: { readonly binary: false }): void;
   /** Only a home's stream has this. */
-  sendWith?(text: string, bytes: Uint8Array): void;
+  sendWith?(text: string | Buffer, bytes: Uint8Array): void;
   close(code: number, reason: string): void;
   terminate(): void;
   pause(): void;
   resume(): void;
   ping(): void;
   on(event: 'pong' | 'close' | 'error', listener: () => void): unknown;
-  on(event: 'message', listener: (data: unknown, isBinary: boolean) => void): unknown;
+  on(event: 'message', listener: (data: string | Buffer, isBinary: boolean) => void): unknown;
 }
 
 /** What one connection may have under way; above it, no more is read of it. */
 export interface AheadLimits {
   readonly calls: number;
   readonly bytes: number;
-  /** Of answers that all connections of the session have not read; above it, one more ends this. */
-  readonly unread?: number;
 }
 
 const RPC_AHEAD: AheadLimits = { calls: RPC_MAX_CALLS, bytes: RPC_MAX_BODY_BYTES };
 
 export interface ConnectionNeeds {
   readonly port: NodePort;
-  readonly session: Session;
+  readonly session: ClientSession;
   readonly dispatch: Dispatch;
   readonly onBug?: ((error: unknown, where: string) => void) | undefined;
   /** Of a client that reads nothing, ms; tests make it short. */
@@ -57,6 +57,8 @@ export interface ConnectionNeeds {
 const CLOSE_LIMIT = 1013;
 /** For the answer to a close: a client that reads nothing gives none. */
 const CLOSING_MS = 2000;
+/** A paused socket still delivers the rest of one read, which holds fewer valid requests. */
+const MAX_INBOX = 4096;
 
 /**
  * Ends a client that went without a word, as behind a pulled cable: the system would keep its
@@ -88,18 +90,14 @@ function endWhenGone(
   socket.on('close', () => clearInterval(timer));
 }
 
-function hasRoom({ sockets }: Session, replyBytes: number, most: AheadLimits): boolean {
-  const unread = [...sockets].reduce((sum, one) => sum + one.bufferedAmount, 0);
-  return unread === 0 || unread + replyBytes <= (most.unread ?? Number.POSITIVE_INFINITY);
-}
-
 export function createConnection(socket: ClientSocket, needs: ConnectionNeeds): void {
-  const { port, session, patienceMs, most = RPC_AHEAD } = needs;
+  const { port, session, patienceMs } = needs;
+  const { memory } = session;
   let sentBytes = 0;
-  const send = (text: string, bytes?: Uint8Array): void => {
+  const send = (text: string | Buffer, bytes?: Uint8Array): void => {
     if (socket.readyState !== socket.OPEN) return;
     sentBytes += Buffer.byteLength(text) + (bytes?.length ?? 0);
-    if (bytes === undefined) socket.send(text);
+    if (bytes === undefined) socket.send(text, { binary: false });
     else socket.sendWith?.(text, bytes);
   };
   const drop = (why: string): void => {
@@ -110,15 +108,16 @@ export function createConnection(socket: ClientSocket, needs: ConnectionNeeds): 
   const reader: Reader = {
     isOpen: () => socket.readyState === socket.OPEN,
     waiting: () => socket.bufferedAmount,
+    isTight: () => memory.isTight(),
     drop,
     patienceMs,
   };
   socket.on('error', () => socket.terminate());
   // It went before it was looked at: no `close` would give its place back.
   if (socket.readyState !== socket.OPEN) return socket.terminate();
-  if (session.sockets.size >= RPC_MAX_SOCKETS)
+  if (memory.sockets.size >= RPC_MAX_SOCKETS)
     return drop(`more than ${RPC_MAX_SOCKETS} WebSockets with the same token`);
-  session.sockets.add(socket);
+  memory.sockets.add(socket);
   endWhenGone(socket, { pingMs: needs.pingMs ?? RPC_PING_MS, sentBytes: () => sentBytes });
   const subscriptions = createSubscriptions({
     port,
@@ -129,33 +128,68 @@ export function createConnection(socket: ClientSocket, needs: ConnectionNeeds): 
     onBug: (error) => needs.onBug?.(error, 'event'),
   });
   socket.on('close', () => {
-    session.sockets.delete(socket);
+    memory.sockets.delete(socket);
     subscriptions.close();
   });
+  serveRequests(socket, { needs, reader, send, subscriber: subscriptions });
+}
+
+interface Serving {
+  readonly needs: ConnectionNeeds;
+  readonly reader: Reader;
+  readonly send: (text: string | Buffer, bytes?: Uint8Array) => void;
+  readonly subscriber: Subscriber;
+}
+
+function serveRequests(socket: ClientSocket, { needs, reader, send, subscriber }: Serving): void {
+  const { session, most = RPC_AHEAD } = needs;
+  /** Requests that wait for the client's memory, in order and not yet decoded. */
+  const inbox: (string | Buffer)[] = [];
   let [calls, bytes] = [0, 0];
-  const isAhead = (): boolean => calls >= most.calls || bytes >= most.bytes || isFull(reader);
-  const answer = async (text: string): Promise<void> => {
-    calls += 1;
-    bytes += text.length;
-    if (isAhead()) socket.pause();
+  const isAhead = (): boolean =>
+    inbox.length > 0 || calls >= most.calls || bytes >= most.bytes || isFull(reader);
+  const respond = async (text: string, claim: Claim): Promise<void> => {
     let attached: Uint8Array | undefined;
-    const attach = (own: Uint8Array): boolean =>
-      socket.sendWith !== undefined && (attached ??= own) === own;
-    const reply = await needs.dispatch(text, { session, subscriber: subscriptions, attach });
-    if (reply !== undefined && !hasRoom(session, reply.length + (attached?.length ?? 0), most))
-      return drop('too many responses are unread');
+    const attach = (own: Uint8Array): boolean => {
+      if (socket.sendWith === undefined || attached !== undefined) return attached === own;
+      if (!claim.mayKeep(own.length)) return false;
+      claim.add(own.length);
+      attached = own;
+      return true;
+    };
+    const reply = await needs.dispatch(text, { session, subscriber, attach, claim });
     if (reply !== undefined) send(reply, attached);
+    // From here on the socket counts it.
+    claim.release();
+  };
+  const answer = async (data: string | Buffer, claim: Claim): Promise<void> => {
+    calls += 1;
+    bytes += data.length;
+    if (isAhead()) socket.pause();
+    await respond(String(data), claim);
     while (isFull(reader)) {
       socket.pause();
       if (!(await drained(reader))) return;
     }
     calls -= 1;
-    bytes -= text.length;
+    bytes -= data.length;
+    if (!isAhead()) socket.resume();
+  };
+  const serveInbox = async (): Promise<void> => {
+    for (let next = inbox[0]; next !== undefined; next = inbox[0]) {
+      let claim = session.memory.tryToAdmit(next.length);
+      if (claim === undefined) socket.pause();
+      claim ??= await session.memory.admit(next.length, () => !reader.isOpen());
+      if (claim === undefined) return void inbox.splice(0);
+      inbox.shift();
+      void answer(next, claim);
+    }
     if (!isAhead()) socket.resume();
   };
   socket.on('message', (data, isBinary) => {
     if (socket.readyState !== socket.OPEN) return;
-    if (isBinary) drop('only text messages are accepted');
-    else void answer(String(data));
+    if (isBinary) reader.drop('only text messages are accepted');
+    else if (inbox.length >= MAX_INBOX) reader.drop('too many messages are waiting');
+    else if (inbox.push(data) === 1) void serveInbox();
   });
 }

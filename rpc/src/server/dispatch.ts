@@ -26,6 +26,7 @@ import {
   resultText,
   Written,
 } from '../protocol/envelope.js';
+import { MEMORY_USED_UP, PENDING_CALL_BYTES, type RequestKind } from './memoryQuota.js';
 import type { CallContext, Method, Methods } from './method.js';
 
 export interface DispatchOptions {
@@ -42,26 +43,34 @@ export interface DispatchOptions {
   readonly maxReplyBytes?: number;
 }
 
-/** Answers the text of a request; undefined where only notifications came. */
-export type Dispatch = (text: string, context: CallContext) => Promise<string | undefined>;
+/** JSON, as UTF-8 if it is large; undefined where only notifications came. */
+export type ResponseBody = string | Buffer | undefined;
+
+/** Answers the text of a request. */
+export type Dispatch = (text: string, context: CallContext) => Promise<ResponseBody>;
 
 type Answer = string | undefined;
 type JsonObject = Readonly<Record<string, unknown>>;
 
 /** Characters of a request that are read in a millisecond. */
 const READ_PER_MS = 100_000;
+/** Likewise its values: a megabyte of empty objects takes far longer than one long string. */
+const VALUES_PER_MS = 4000;
+
+/** Beyond this, responses leave the heap, where they may take two bytes a character, and linger. */
+const MAX_TEXT_CHARS = 1 << 20;
 
 const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-function deeperThan(value: unknown, levels: number): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  if (levels === 0) return true;
-  for (const name in value) {
-    const inner = (value as JsonObject)[name];
-    if (typeof inner === 'object' && deeperThan(inner, levels - 1)) return true;
-  }
-  return false;
+/** Infinite if the JSON is nested more deeply than `levels`. */
+function countValues(value: unknown, levels: number): number {
+  if (typeof value !== 'object' || value === null) return 1;
+  if (levels === 0) return Number.POSITIVE_INFINITY;
+  let count = 1;
+  for (const inner of Array.isArray(value) ? value : Object.values(value))
+    count += countValues(inner, levels - 1);
+  return count;
 }
 
 export function createDispatch(options: DispatchOptions): Dispatch {
@@ -76,7 +85,7 @@ export function createDispatch(options: DispatchOptions): Dispatch {
       options.onCall?.('', 'RPC_LIMIT');
       return faultText(null, vital.refusal());
     }
-    const json = readJson(text);
+    const json = readJson(text, vital);
     if (json instanceof CallFault) return faultText(null, json.fault);
     const requests = Array.isArray(json) ? json : [json];
     if (requests.some(hasLongId)) {
@@ -85,25 +94,35 @@ export function createDispatch(options: DispatchOptions): Dispatch {
     }
     const isVital = requests.every((one) => methodOf(table, one)?.isVital === true);
     if (isVital) vital.spend((requests.length * vitalUs) / 1000);
-    const budget = requests.every((one) => precedesReveal(table, one)) ? reveals : reads;
+    const isUrgent = requests.every((one) => precedesReveal(table, one));
+    const budget = isUrgent ? reveals : reads;
+    const kind = isUrgent ? 'urgent' : requests.length === 1 ? 'single' : 'batch';
     const slices = new Slices(budget, isVital);
-    const work = { table, context: { budget, ...context }, slices, untilMs };
+    const work: Work = { table, context: { budget, ...context }, slices, kind, untilMs };
     const started = await startAll(work, requests);
     if (!Array.isArray(json)) return started[0];
-    const answers = (await Promise.all(started)).filter((answer) => answer !== undefined);
-    return answers.length === 0 ? undefined : `[${answers.join(',')}]`;
+    return joinBatch((await Promise.all(started)).filter((answer) => answer !== undefined));
   };
 }
 
+function joinBatch(answers: readonly (string | Buffer)[]): ResponseBody {
+  if (answers.length === 0) return undefined;
+  if (answers.every((answer) => typeof answer === 'string')) return `[${answers.join(',')}]`;
+  const parts = [...answers.flatMap((answer, i) => [i === 0 ? '[' : ',', answer]), ']'];
+  return Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part)));
+}
+
 /** The JSON of a request, or what is wrong with it as a whole. */
-function readJson(text: string): unknown {
+function readJson(text: string, budget: Budget): unknown {
   let json: unknown;
   try {
     json = JSON.parse(text);
   } catch {
     return new CallFault(fault(PARSE_ERROR, 'invalid JSON'));
   }
-  if (deeperThan(json, RPC_MAX_DEPTH))
+  const values = countValues(json, RPC_MAX_DEPTH);
+  budget.spend(Math.min(values, text.length) / VALUES_PER_MS);
+  if (values === Number.POSITIVE_INFINITY)
     return new CallFault(
       refusal('RPC_LIMIT', 'the request is nested too deeply', { limit: RPC_MAX_DEPTH }),
     );
@@ -133,36 +152,70 @@ interface Work {
   readonly table: Table;
   readonly context: CallContext & { readonly budget: Budget };
   readonly slices: Slices;
-  /** When calls are refused whose turn has not come. */
-  readonly untilMs: number;
+  readonly kind: RequestKind;
+  /** When calls are refused whose turn has not come. A wait for memory postpones it. */
+  untilMs: number;
+}
+
+/** Waits for the client's time and memory. Resolves with the refusal if one did not come. */
+async function awaitTurn(work: Work): Promise<Fault | undefined> {
+  const { context, slices, kind } = work;
+  const { budget, claim } = context;
+  for (let mustWait = slices.isFull() || !slices.isFree(); ; mustWait = !slices.isFree()) {
+    if (mustWait && !(await slices.next(work.untilMs))) return budget.refusal();
+    if (claim === undefined || claim.mayCall(kind)) return undefined;
+    const sinceMs = budget.now();
+    if (!(await slices.without(claim.waitToCall(kind))))
+      return refusal('RPC_LIMIT', MEMORY_USED_UP, claim.describeLimit());
+    work.untilMs += budget.now() - sinceMs;
+  }
 }
 
 /** Starts all calls in order without waiting for each: a node may verify signatures together. */
 async function startAll(
-  { table, context, slices, untilMs }: Work,
+  work: Work,
   requests: readonly unknown[],
-): Promise<readonly (Answer | Promise<Answer>)[]> {
-  let isTurn = slices.isFree() || (await slices.next(untilMs));
+): Promise<readonly (ResponseBody | Promise<ResponseBody>)[]> {
+  const { table, context, slices, kind } = work;
+  const { claim } = context;
   let size = 0;
   const { maxReplyBytes = RPC_MAX_REPLY_BYTES } = table.options;
-  // Old blocks are answered after a wait, and may be as large as any.
-  const countLate = (request: unknown, text: Answer): Answer => {
-    if (size > maxReplyBytes) return refuse(table, request, tooMuch(maxReplyBytes));
-    size += text?.length ?? 0;
-    return text;
+  const count = (text: Answer): ResponseBody => {
+    if (text === undefined) return undefined;
+    size += text.length;
+    const body = size > MAX_TEXT_CHARS ? Buffer.from(text) : text;
+    claim?.add(body.length);
+    return body;
   };
-  const started: (Answer | Promise<Answer>)[] = [];
+  // Old blocks are answered after a wait, and may be as large as any.
+  const checkLate = (request: unknown, text: Answer): Answer => {
+    const method = methodOf(table, request);
+    if (method?.isVital === true) return text;
+    if (size > maxReplyBytes) return refuse(table, request, tooMuch(maxReplyBytes));
+    if (claim === undefined || claim.mayKeep(text?.length ?? 0)) return text;
+    // A client repeats a call that is refused with `retryAfterMs`, which only a read allows.
+    const { limit, retryAfterMs } = claim.describeLimit();
+    const data = { limit, ...(method?.scope === 'read' && { retryAfterMs }) };
+    return refuse(table, request, refusal('RPC_LIMIT', MEMORY_USED_UP, data));
+  };
+  const countLate = (request: unknown, answer: Promise<Answer>): Promise<ResponseBody> => {
+    claim?.add(PENDING_CALL_BYTES);
+    return answer.then((text) => {
+      claim?.add(-PENDING_CALL_BYTES);
+      return count(checkLate(request, text));
+    });
+  };
+  let why = slices.isFree() ? undefined : await awaitTurn(work);
+  const started: (ResponseBody | Promise<ResponseBody>)[] = [];
   for (const request of requests) {
-    if (slices.isFull()) isTurn = await slices.next(untilMs);
-    const answer = isTurn
-      ? size > maxReplyBytes
-        ? refuse(table, request, tooMuch(maxReplyBytes))
-        : performCall(table, request, context)
-      : refuse(table, request, context.budget.refusal());
-    if (typeof answer === 'string') size += answer.length;
-    const isLate = answer instanceof Promise && methodOf(table, request)?.isVital !== true;
-    started.push(isLate ? answer.then((text) => countLate(request, text)) : answer);
+    if (size > maxReplyBytes) why ??= tooMuch(maxReplyBytes);
+    if (why === undefined && (slices.isFull() || claim?.mayCall(kind) === false))
+      why = await awaitTurn(work);
+    else if (slices.isFull()) await slices.next(work.untilMs);
+    const answer = why ? refuse(table, request, why) : performCall(table, request, context);
+    started.push(answer instanceof Promise ? countLate(request, answer) : count(answer));
   }
+  claim?.endCalls();
   // At once: who comes next in this turn of the loop is to see it.
   slices.end();
   table.options.onRequest?.(slices.spentMs);

@@ -6,6 +6,8 @@ export interface Reader {
   isOpen(): boolean;
   /** Bytes that the client has not read yet. */
   waiting(): number;
+  /** Whether the client's connections together hold all the memory that they may. */
+  isTight?(): boolean;
   /** Ends the connection. */
   drop(why: string): void;
   /** How long it may leave a full buffer as it is, ms; default UNREAD_PATIENCE_MS. */
@@ -15,7 +17,10 @@ export interface Reader {
 export const UNREAD_PATIENCE_MS = 10_000;
 const LOOK_MS = 20;
 
-export const isFull = (reader: Reader): boolean => reader.waiting() > RPC_MAX_UNREAD_BYTES;
+export function isFull(reader: Reader): boolean {
+  const waiting = reader.waiting();
+  return waiting > RPC_MAX_UNREAD_BYTES || (waiting > 0 && reader.isTight?.() === true);
+}
 
 /** Resolves once the client has read half of a full buffer; false: the connection is over. */
 export async function drained(reader: Reader): Promise<boolean> {
@@ -24,7 +29,7 @@ export async function drained(reader: Reader): Promise<boolean> {
   while (reader.isOpen()) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
     const waiting = reader.waiting();
-    if (waiting <= RPC_MAX_UNREAD_BYTES / 2) return true;
+    if (waiting <= RPC_MAX_UNREAD_BYTES / 2 && !isFull(reader)) return true;
     if (waiting < least) {
       least = waiting;
       since = performance.now();

@@ -2,6 +2,7 @@
 // What there is to call is not known here: the server is handed a table (rpc/src/methods/table.ts).
 import type { z } from 'zod';
 import type { Scope, Session } from './access.js';
+import type { Claim } from './memoryQuota.js';
 import type { Topic } from '../protocol/events.js';
 
 export interface Filter {
@@ -33,6 +34,8 @@ export interface CallContext {
   readonly subscriber: Subscriber | undefined;
   /** What the call is charged to; absent: the session's `reads`. */
   readonly budget?: Session['reads'];
+  /** Counts the response's memory; absent for a caller within the process. */
+  readonly claim?: Claim | undefined;
   /** Sends bytes with the response, without hex. False: the connection cannot, or has some. */
   readonly attach?: (bytes: Uint8Array) => boolean;
 }

@@ -11,6 +11,7 @@ import {
   RPC_SENDING_MS,
 } from '../../../core/src/limits.js';
 import {
+  type ClientSession,
   createAccess,
   type FindSession,
   hasScope,
@@ -21,7 +22,7 @@ import { Budget, Share, type Timing } from './budget.js';
 import { createConnection } from './connection.js';
 import { UNREAD_PATIENCE_MS } from './drain.js';
 import { createDispatch, type Dispatch, type DispatchOptions } from './dispatch.js';
-import { faultText, refusal } from '../protocol/envelope.js';
+import { type Fault, faultText, refusal } from '../protocol/envelope.js';
 import {
   calledName,
   createCorsHeaders,
@@ -32,6 +33,8 @@ import {
   LOCAL_HOSTS,
   refuseOrigin,
 } from './guard.js';
+import { admitHttp } from './httpAdmission.js';
+import { type Claim, MEMORY_USED_UP, type QuotaOptions } from './memoryQuota.js';
 import type { Methods } from './method.js';
 import { Page } from './page.js';
 import type { NodePort } from './ports.js';
@@ -54,6 +57,7 @@ export interface RpcOptions {
   readonly onBug?: DispatchOptions['onBug'];
   readonly onCall?: DispatchOptions['onCall'];
   readonly onRequest?: DispatchOptions['onRequest'];
+  readonly onLimit?: QuotaOptions['onLimit'];
   /** Of a client that does not read what was sent, ms; tests make it short. */
   readonly patienceMs?: number;
   /** Between questions to a WebSocket whether its client is there, ms; likewise. */
@@ -80,6 +84,7 @@ interface Shared {
   /** One budget for all who come without a token. */
   readonly strangers: Budget;
   readonly page: Page;
+  readonly claims: WeakMap<FastifyRequest, Claim>;
 }
 
 const LOOPBACK = /^(127\.|::1$|localhost$)/;
@@ -112,9 +117,10 @@ export async function createRpcServer(options: RpcOptions): Promise<RpcServer> {
       ...(onCall && { onCall }),
       ...(onRequest && { onRequest }),
     }),
-    findSession: createAccess(options.tokens, share),
+    findSession: createAccess(options.tokens, share, options.onLimit),
     strangers: new Budget(share),
     page: new Page(options.origins),
+    claims: new WeakMap(),
   };
   const { sendingMs = RPC_SENDING_MS } = options;
   const app = fastify({
@@ -149,6 +155,9 @@ function refuse(reply: FastifyReply, status: number, why: string) {
     .send(faultText(null, refusal(code, why)));
 }
 
+const refuseBusy = (reply: FastifyReply, why: Fault): FastifyReply =>
+  reply.code(429).type('application/json').send(faultText(null, why));
+
 /** Whether a connection sends a request before it has the answer to the last: nobody is to. */
 function createPipelineCheck(): (request: FastifyRequest, reply: FastifyReply) => boolean {
   const asking = new WeakSet<object>();
@@ -174,13 +183,20 @@ function addGuards(app: FastifyInstance, shared: Shared): void {
     if (why === undefined && isForeign(request.headers, guard))
       reply.headers(createCorsHeaders(request.headers.origin ?? ''));
     const session = sessionOf(shared, request);
+    if (session !== undefined && hasBody(request.method, request.headers)) {
+      const claim = await admitHttp(session.memory, {
+        request: request.raw,
+        response: reply.raw,
+        maxConnections: RPC_MAX_CONNECTIONS,
+      });
+      const limit = session.memory.describeLimit();
+      if (claim === undefined)
+        return refuseBusy(reply, refusal('RPC_LIMIT', MEMORY_USED_UP, limit));
+      shared.claims.set(request, claim);
+    }
     const isTurn = await (session?.vital ?? strangers).arrive();
     // Strangers get their small answer all the same: one of them may ask for /health.
-    if (!isTurn && session !== undefined)
-      return reply
-        .code(429)
-        .type('application/json')
-        .send(faultText(null, session.vital.refusal()));
+    if (!isTurn && session !== undefined) return refuseBusy(reply, session.vital.refusal());
     return why === undefined ? refuseUnread(request, reply, session) : refuse(reply, 403, why);
   });
   // From here on it is the client that takes its time; to make an answer may take longer.
@@ -251,20 +267,24 @@ function addRoutes(app: FastifyInstance, shared: Shared): void {
         sessionOf(shared, request) === undefined ? refuse(reply, 401, 'no token') : undefined,
     },
     (socket, request) => {
-      const session = sessionOf(shared, request) as Session;
+      const session = sessionOf(shared, request) as ClientSession;
       const { dispatch } = shared;
       createConnection(socket, { port, session, dispatch, onBug, patienceMs, pingMs });
     },
   );
 }
 
-const sessionOf = (shared: Shared, request: FastifyRequest): Session | undefined =>
+const sessionOf = (shared: Shared, request: FastifyRequest): ClientSession | undefined =>
   shared.findSession(request.headers.authorization);
 
 async function answerPost(shared: Shared, request: FastifyRequest, reply: FastifyReply) {
   const session = sessionOf(shared, request) as Session;
   const text = typeof request.body === 'string' ? request.body : '';
-  const answer = await shared.dispatch(text, { session, subscriber: undefined });
+  const claim = shared.claims.get(request) as Claim;
+  claim.shrinkRequest(text.length);
+  const answer = await claim.during(() =>
+    shared.dispatch(text, { session, subscriber: undefined, claim }),
+  );
   if (answer === undefined) return reply.code(204).send();
-  return reply.type('application/json').send(answer);
+  return reply.type('application/json; charset=utf-8').send(answer);
 }

@@ -82,16 +82,18 @@ export class TextStream extends EventEmitter implements ClientSocket {
     return this.#stream.writeBufferLength;
   }
 
-  send(text: string): void {
+  send(text: string | Buffer): void {
     this.sendWith(text);
   }
 
-  sendWith(text: string, bytes?: Uint8Array): void {
+  sendWith(text: string | Buffer, bytes?: Uint8Array): void {
     if (this.readyState !== this.OPEN) return;
     const length = Buffer.byteLength(text) + (bytes ? 1 + bytes.length : 0);
     const frame = Buffer.allocUnsafe(HEAD_BYTES + length);
     frame.writeUInt32BE(length);
-    const end = HEAD_BYTES + frame.write(text, HEAD_BYTES);
+    const end =
+      HEAD_BYTES +
+      (typeof text === 'string' ? frame.write(text, HEAD_BYTES) : text.copy(frame, HEAD_BYTES));
     if (bytes !== undefined) frame.set(bytes, frame.writeUInt8(0, end));
     try {
       this.#stream.send(frame);

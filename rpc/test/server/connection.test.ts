@@ -7,18 +7,19 @@ import { test } from 'node:test';
 import type { WebSocket } from '@fastify/websocket';
 import { RPC_MAX_CALLS, RPC_MAX_SOCKETS, RPC_MAX_UNREAD_BYTES } from '../../../core/src/limits.js';
 import { until } from '../../../test/support/until.js';
-import type { Session } from '../../src/server/access.js';
-import { type AheadLimits, createConnection } from '../../src/server/connection.js';
+import type { ClientSession } from '../../src/server/access.js';
+import { createConnection } from '../../src/server/connection.js';
 import { createClient } from '../../src/client/typedClient.js';
 import type { Dispatch } from '../../src/server/dispatch.js';
+import { MemoryQuota } from '../../src/server/memoryQuota.js';
 import { fixture, freeBudget } from './fixture.js';
 
-const sessionOf = (): Session => ({
+const sessionOf = (memory = new MemoryQuota({ client: 'test' })): ClientSession => ({
   scopes: new Set(['read']),
   accounts: new Set(),
   reads: freeBudget(),
   vital: freeBudget(),
-  sockets: new Set(),
+  memory,
 });
 
 /** A client as the server sees it; `bufferedAmount` is what it has not read. */
@@ -59,29 +60,28 @@ class FakeSocket extends EventEmitter {
   }
 }
 
-function connected(dispatch: Dispatch, session = sessionOf(), most?: AheadLimits): FakeSocket {
+function connected(dispatch: Dispatch, session = sessionOf()): FakeSocket {
   const socket = new FakeSocket();
   const port = undefined as never;
   const times = { patienceMs: 100, pingMs: 5 };
   createConnection(socket as unknown as WebSocket, {
     ...{ port, session, dispatch, ...times },
-    ...(most && { most }),
   });
   return socket;
 }
 
 test('answers that one client does not read are bounded over all its connections', async () => {
-  const most = { calls: 10, bytes: 1000, unread: 250 };
-  const session = sessionOf();
-  const sockets = [0, 1, 2].map(() => connected(async () => 'x'.repeat(100), session, most));
+  const session = sessionOf(new MemoryQuota({ client: 'test', maxBytes: 200 }));
+  const sockets = [0, 1, 2].map(() => connected(async () => 'x'.repeat(100), session));
   for (const socket of sockets) {
     socket.ask();
     await new Promise(setImmediate);
   }
-  assert.deepEqual(
-    sockets.map(({ closed }) => closed.slice(0, 14)),
-    ['', '', '1013 RPC_LIMIT'],
-  );
+  const count = () => sockets.map(({ sent }) => sent.length);
+  assert.deepEqual([count(), sockets[2]?.isPaused], [[1, 1, 0], true]);
+  Object.assign(sockets[0] ?? assert.fail(), { bufferedAmount: 0 });
+  await until('the third response', () => count()[2] === 1);
+  await until('the closing', () => sockets[2]?.closed.startsWith('1013 RPC_LIMIT'));
 });
 
 test('a socket that went before it was looked at takes no place', () => {
@@ -89,7 +89,7 @@ test('a socket that went before it was looked at takes no place', () => {
   socket.readyState = 3;
   const needs = { port: undefined as never, session, dispatch: () => assert.fail() };
   createConnection(socket as unknown as WebSocket, needs);
-  assert.equal(session.sockets.size, 0);
+  assert.equal(session.memory.sockets.size, 0);
 });
 
 /** A request as it goes over the wire. */
@@ -155,7 +155,7 @@ test('a client that is gone is ended; who answers, reads or waits stays', async 
     all.map(({ readyState }) => readyState),
     [1, 3, 1, 1],
   );
-  assert.equal(session.sockets.size, 3);
+  assert.equal(session.memory.sockets.size, 3);
   for (const socket of all) socket.terminate();
 });
 

@@ -53,7 +53,7 @@ const dispatch = createDispatch({ methods: METHODS, onBug: (bug) => bugs.push(bu
 
 async function ask(text: string, as = context): Promise<unknown> {
   const answer = await dispatch(text, as);
-  return answer === undefined ? undefined : JSON.parse(answer);
+  return answer === undefined ? undefined : JSON.parse(String(answer));
 }
 const faultOf = (answer: unknown) => (answer as { error: { code: number } }).error.code;
 const invalid = {
@@ -169,8 +169,8 @@ test('a refusal has the code of the registry, a bug says nothing', async () => {
 test('an id comes back as it was sent, however long', async () => {
   const idOf = async (id: string, params = '{"minuend":1,"subtrahend":1}') => {
     const call = `{"method":"subtract","params":${params},"jsonrpc":"2.0","id":${id}}`;
-    const answer = (await dispatch(call, context)) ?? '';
-    const [of = ''] = (await dispatch(`[${call},${call}]`, context))?.split('},{') ?? [];
+    const answer = String(await dispatch(call, context));
+    const [of = ''] = String(await dispatch(`[${call},${call}]`, context)).split('},{');
     const [one, first] = [answer, of].map((text) => /"id":(.*?),"(result|error)"/.exec(text)?.[1]);
     assert.equal(one, first);
     return one;
@@ -204,6 +204,6 @@ test('limits of batch and depth', async () => {
 test('answers that come after a wait count towards the size of a batch', async () => {
   const small = createDispatch({ methods: METHODS, maxReplyBytes: 10 });
   const batch = [1, 2].map((id) => ({ jsonrpc: '2.0', method: 'update', id }));
-  const [first, second] = JSON.parse((await small(JSON.stringify(batch), context)) ?? '');
+  const [first, second] = JSON.parse(String(await small(JSON.stringify(batch), context)));
   assert.deepEqual([first.result, second.error.data.code], ['done', 'RPC_LIMIT']);
 });

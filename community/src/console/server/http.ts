@@ -1,6 +1,6 @@
 // The HTTP server of a member's page at /, of the console at /console/, of their API at /api/ and
 // of JSON-RPC at /rpc. Every address is relative, so a proxy may serve them below any path.
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { ProtocolError } from '../../../../core/src/errors.js';
 import { EVCC_TARIFFS } from '../../../../home/src/signal/evcc.js';
 import { loadOptions } from '../../../../node/src/config.js';
@@ -21,9 +21,10 @@ import { Calls } from './calls.js';
 import { checkUpload, Grants } from './grants.js';
 import { Jobs } from './jobs.js';
 import * as limits from './limits.js';
+import { awaitRoom, checkResult, ClientMemory } from './memory.js';
 import type { ConsoleSetup } from './messages.js';
 import { openConsoleOffice, perform } from './perform.js';
-import { type Handler, Requests } from './requests.js';
+import { type Admitted, type Answer, Requests } from './requests.js';
 import { addRpc, allowOrigins } from './rpcHttp.js';
 import { startScheduler } from './scheduler.js';
 import { startSources } from './sources.js';
@@ -39,6 +40,7 @@ interface Parts extends ServerOptions {
   readonly office: Office;
   readonly requests: Requests;
   readonly grants: Grants;
+  readonly memory: ClientMemory;
 }
 
 /** What evcc's custom tariff requests (docs/households/personal-page.md). */
@@ -64,7 +66,13 @@ function addPrices(app: FastifyInstance, { office, requests, log }: Parts): void
     });
 }
 
-function addApi(app: FastifyInstance, { office, requests, grants, log }: Parts): void {
+/** A stream is read from the disk as the client takes it. */
+function measureAnswer(answer: Answer): number {
+  if (answer.kind === 'json') return answer.text.length;
+  return answer.kind === 'file' ? answer.bytes.length : 0;
+}
+
+function addApi(app: FastifyInstance, { office, requests, grants, memory, log }: Parts): void {
   const send = createSender(log);
   app.addContentTypeParser('application/octet-stream', (_, body, done) => done(null, body));
   let chainId: string | undefined;
@@ -86,14 +94,23 @@ function addApi(app: FastifyInstance, { office, requests, grants, log }: Parts):
     const save = async () => ({ id: await saveUpload(office.register, request.raw, file) });
     return send(reply, await perform(save));
   });
-  const handlers = new WeakMap<FastifyRequest, Handler>();
-  const admit = async (request: FastifyRequest): Promise<void> => {
+  const handlers = new WeakMap<FastifyRequest, Admitted['handle']>();
+  const admit = async (request: FastifyRequest, reply: FastifyReply): Promise<void> => {
     const { name } = request.params as { name: string };
-    handlers.set(request, requests.admit(name, describeCaller(request)));
+    const { client, handle } = requests.admit(name, describeCaller(request));
+    handlers.set(request, handle);
+    await memory.admit(client, reply);
   };
-  app.post('/api/:name', { onRequest: admit }, async (request, reply) =>
-    send(reply, await (handlers.get(request) as Handler)(readParams(request.body))),
-  );
+  app.post('/api/:name', { onRequest: admit }, async (request, reply) => {
+    const answer = await memory.respond(reply, async (claim) => {
+      await awaitRoom(claim, 'single');
+      const made = await (handlers.get(request) as Admitted['handle'])(readParams(request.body));
+      checkResult(claim, (request.params as { name: string }).name, measureAnswer(made));
+      claim.add(measureAnswer(made));
+      return made;
+    });
+    return send(reply, answer);
+  });
 }
 
 /** A full disk must not stop the console. */
@@ -114,9 +131,10 @@ export async function startConsoleServer(
   const jobs = new Jobs(setup);
   const app = createApp(options.log);
   const grants = new Grants(office.register);
-  const parts = { office, requests: new Requests(office, jobs), grants, ...options };
+  const memory = new ClientMemory(options.log);
+  const parts = { office, requests: new Requests(office, jobs), grants, memory, ...options };
   allowOrigins(app, origins);
-  addRpc(app, { calls: new Calls(office, jobs, options.log), grants, log: options.log });
+  addRpc(app, { calls: new Calls(office, jobs, options.log), grants, memory, log: options.log });
   addApi(app, parts);
   addPrices(app, parts);
   addVerifier(app);

@@ -17,7 +17,7 @@ export interface ConsoleSetup {
 export const RESOURCE_LIMITS = { maxYoungGenerationSizeMb: 8 } as const;
 
 export interface LogEntry {
-  readonly level: 'info' | 'error';
+  readonly level: 'info' | 'warn' | 'error';
   readonly fields: Readonly<Record<string, string>>;
   readonly message: string;
 }

@@ -43,8 +43,14 @@ export interface Caller {
 
 export type Answer = Outcome | { readonly kind: 'running'; readonly job: Job };
 
-/** Carries out a request whose caller has been admitted. */
-export type Handler = (params: unknown) => Promise<Answer>;
+type Handler = (params: unknown) => Promise<Answer>;
+
+/** A request whose caller has been admitted. */
+export interface Admitted {
+  /** Names the caller for the log, and for the limit of memory. */
+  readonly client: string;
+  readonly handle: Handler;
+}
 
 const PASSWORD = z.string().max(1000);
 const NAME = z
@@ -86,19 +92,27 @@ export class Requests {
   }
 
   /** Runs before the body is read. Throws RPC_TOKEN, RPC_LIMIT, NOT_ALLOWED, NOT_FOUND. */
-  admit(name: string, caller: Caller): Handler {
+  admit(name: string, caller: Caller): Admitted {
     if (name === 'signIn' || name === 'signUp') {
       if (!caller.isProtected)
         throw new ExplainedError('NOT_ALLOWED', explain('errors.console.notEncrypted'));
-      return (params) =>
+      const handle: Handler = (params) =>
         perform(() => (name === 'signIn' ? this.#signIn(caller, params) : this.#signUp(params)));
+      return { client: 'the sign-in page', handle };
     }
     const route = findRoute(name);
     if (route?.access === 'member') {
       const member = this.#requireMember(caller);
-      return (params) => this.#runForMember(route, member, params);
+      const handle: Handler = (params) => this.#runForMember(route, member, params);
+      return { client: `the page of member ${member.id}`, handle };
     }
     const session = this.requireSession(caller);
+    const handle = this.#selectHandler(name, caller, session);
+    return { client: `the operator ${session.operator}`, handle };
+  }
+
+  #selectHandler(name: string, caller: Caller, session: Session): Handler {
+    const route = findRoute(name);
     if (name === 'signOut') return () => perform(() => this.#sessions.close(session));
     if (name === 'confirm')
       return (params) => perform(() => this.#confirm(session, caller, params));

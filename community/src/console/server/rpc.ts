@@ -1,6 +1,7 @@
 // JSON-RPC 2.0 for the operator's routes, with the errors of the node's JSON-RPC
 // (docs/developers/console-api.md).
 import { type ErrorCode, ProtocolError } from '../../../../core/src/errors.js';
+import { RPC_MAX_REPLY_BYTES } from '../../../../core/src/limits.js';
 import {
   type CallId,
   type Fault,
@@ -15,10 +16,12 @@ import {
   resultText,
 } from '../../../../rpc/src/protocol/envelope.js';
 import { readTaggedJson } from '../../../../rpc/src/protocol/taggedJson.js';
+import type { Claim, RequestKind } from '../../../../rpc/src/server/memoryQuota.js';
 import { logBug, type ServerOptions } from './app.js';
 import type { CallOptions, Calls } from './calls.js';
 import { checkOperation, checkRoute, type Grant } from './grants.js';
 import { MAX_BATCH_CALLS } from './limits.js';
+import { awaitRoom, checkResult } from './memory.js';
 import type { Failure } from './messages.js';
 import { parsePlainParams } from './params.js';
 import { describeFailure, findRoute } from './perform.js';
@@ -26,6 +29,7 @@ import { writePlainJson } from './plainJson.js';
 
 export interface RpcContext extends CallOptions {
   readonly calls: Calls;
+  readonly claim: Claim;
   readonly log: ServerOptions['log'];
   /** The token's present rights. Throws RPC_TOKEN. */
   readonly requireGrant: () => Grant;
@@ -75,8 +79,25 @@ async function call(name: string, given: object, context: RpcContext): Promise<s
   return reply.kind === 'json' ? writePlainJson(readTaggedJson(reply.text)) : formatFailure(reply);
 }
 
+interface Turn extends RpcContext {
+  readonly kind: RequestKind;
+  /** The size of the batch's earlier responses. */
+  readonly earlierBytes: number;
+}
+
+/** Throws RPC_LIMIT. */
+async function callWithinLimits(name: string, given: object, turn: Turn): Promise<string | Fault> {
+  const limit = RPC_MAX_REPLY_BYTES;
+  if (turn.earlierBytes > limit)
+    throw new ProtocolError('RPC_LIMIT', 'the responses to the batch are too large', { limit });
+  await awaitRoom(turn.claim, turn.kind);
+  const answer = await call(name, given, turn);
+  if (typeof answer === 'string') checkResult(turn.claim, name, answer.length);
+  return answer;
+}
+
 /** Undefined for a notification. */
-async function answerOne(request: unknown, context: RpcContext): Promise<string | undefined> {
+async function answerOne(request: unknown, context: Turn): Promise<string | undefined> {
   const { jsonrpc, method, params = {}, id } = isObject(request) ? request : ({} as JsonObject);
   if (jsonrpc !== '2.0' || typeof method !== 'string' || !(id === undefined || isId(id))) {
     const example = '{"jsonrpc":"2.0","id":1,"method":"session"}';
@@ -84,10 +105,14 @@ async function answerOne(request: unknown, context: RpcContext): Promise<string 
     return faultText(isId(id) ? id : null, why);
   }
   const answer = isObject(params)
-    ? await call(method, params, context).catch((error) => formatError(error, context.log))
+    ? await callWithinLimits(method, params, context).catch((error) =>
+        formatError(error, context.log),
+      )
     : refuse(INVALID_PARAMS, 'params must be an object with the parameters by name');
   if (id === undefined) return undefined;
-  return typeof answer === 'string' ? resultText(id, answer) : faultText(id, answer);
+  const text = typeof answer === 'string' ? resultText(id, answer) : faultText(id, answer);
+  context.claim.add(text.length);
+  return text;
 }
 
 function checkBatch({ length }: readonly unknown[], { key }: RpcContext): Fault | undefined {
@@ -106,13 +131,16 @@ export async function answerRpc(text: string, context: RpcContext): Promise<stri
   } catch {
     return faultText(null, refuse(PARSE_ERROR, 'invalid JSON'));
   }
-  if (!Array.isArray(json)) return answerOne(json, context);
+  if (!Array.isArray(json)) return answerOne(json, { ...context, kind: 'single', earlierBytes: 0 });
   const why = checkBatch(json, context);
   if (why !== undefined) return faultText(null, why);
   const answers: string[] = [];
+  let earlierBytes = 0;
   for (const request of json) {
-    const answer = await answerOne(request, context);
+    const answer = await answerOne(request, { ...context, kind: 'batch', earlierBytes });
     if (answer !== undefined) answers.push(answer);
+    earlierBytes += answer?.length ?? 0;
   }
+  context.claim.endCalls();
   return answers.length === 0 ? undefined : `[${answers.join()}]`;
 }

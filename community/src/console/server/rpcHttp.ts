@@ -14,11 +14,13 @@ import {
 import type { Calls } from './calls.js';
 import type { Grants } from './grants.js';
 import { MAX_IDEMPOTENCY_KEY_CHARS } from './limits.js';
+import type { ClientMemory } from './memory.js';
 import { answerRpc, formatError } from './rpc.js';
 
 interface RpcParts extends ServerOptions {
   readonly grants: Grants;
   readonly calls: Calls;
+  readonly memory: ClientMemory;
 }
 
 const DOWNLOAD = '/api/download/:id';
@@ -55,10 +57,11 @@ export function allowOrigins(app: FastifyInstance, origins: readonly string[]): 
   for (const path of PATHS) app.options(path, (_, reply) => reply.code(204).send());
 }
 
-export function addRpc(app: FastifyInstance, { grants, calls, log }: RpcParts): void {
-  const onRequest = async (request: FastifyRequest): Promise<void> => {
-    grants.admit(describeCaller(request));
-    if (/^application\/json\b/i.test(request.headers['content-type'] ?? '')) return;
+export function addRpc(app: FastifyInstance, { grants, calls, memory, log }: RpcParts): void {
+  const onRequest = async (request: FastifyRequest, reply: FastifyReply): Promise<void> => {
+    const { name } = grants.admit(describeCaller(request));
+    if (/^application\/json\b/i.test(request.headers['content-type'] ?? ''))
+      return memory.admit(`the token ${name}`, reply);
     const error = new ProtocolError('USAGE', 'content-type must be application/json');
     throw Object.assign(error, { statusCode: 415 });
   };
@@ -69,14 +72,17 @@ export function addRpc(app: FastifyInstance, { grants, calls, log }: RpcParts): 
   };
   app.post('/rpc', { onRequest, errorHandler }, async (request, reply) => {
     const caller = describeCaller(request);
-    const text = await answerRpc(String(request.body), {
-      calls,
-      log,
-      requireGrant: () => grants.require(caller),
-      key: readKey(request.headers),
-      waitMs: readWaitMs(request.headers),
-      onReplay: () => void reply.header('idempotent-replayed', 'true'),
-    });
+    const text = await memory.respond(reply, (claim) =>
+      answerRpc(String(request.body), {
+        calls,
+        claim,
+        log,
+        requireGrant: () => grants.require(caller),
+        key: readKey(request.headers),
+        waitMs: readWaitMs(request.headers),
+        onReplay: () => void reply.header('idempotent-replayed', 'true'),
+      }),
+    );
     if (text === undefined) return reply.code(204).send();
     return reply.type('application/json').send(`${text}\n`);
   });
