@@ -79,14 +79,6 @@ export const MAX_BILL_PERIODS = 3000n;
 export const RPC_MAX_DEPTH = 32;
 /** Total size of the responses to one batch. */
 export const RPC_MAX_REPLY_BYTES = 32 * MIB;
-/** Responses of one token that are under construction or unread, over all its connections. */
-export const RPC_MAX_HELD_BYTES = 48 * MIB;
-/** Large requests of one token that are being read or served; small ones get half as much. */
-export const RPC_MAX_REQUESTS_BYTES = 2 * MIB;
-/** How long a request waits for its token's memory before it is refused. */
-export const RPC_MEMORY_PATIENCE_MS = 8000;
-/** The log names a client that has reached its limit of memory once in this time. */
-export const RPC_MEMORY_LOG_MS = 600_000;
 /** How long a JSON-RPC client may take to send a request, including its body. */
 export const RPC_SENDING_MS = 15_000;
 /** Connections of all JSON-RPC clients together; one token gets three quarters of them. */
@@ -312,12 +304,6 @@ assert(
 );
 assert(MAX_TX_BYTES * 2 < MAX_GOSSIP_BYTES, 'a gossip batch holds more than one transaction');
 assert(2 * MAX_TX_BYTES + KIB <= HOME_MAX_TEXT_BYTES, 'a home can send any transaction');
-assert(
-  16 * RPC_MAX_REPLY_BYTES <= 11 * RPC_MAX_HELD_BYTES &&
-    16 * HOME_MAX_ANSWER_BYTES <= 11 * HOME_MAX_UNREAD_BYTES,
-  "one batch can finish beside the shared quarter and the urgent sixteenth of a client's memory",
-);
-assert(RPC_MAX_BODY_BYTES <= RPC_MAX_REQUESTS_BYTES, 'the largest request can be admitted');
 assert(MEMPOOL_MAX_BYTES > 2 * MAX_BLOCK_BYTES, 'the mempool holds more than a block');
 assert(
   MAX_LINE_BYTES + MAX_HEADER_BYTES + 3 * MAX_PATH_HASHES * 34 + 128 <= MAX_EVENT_PROOF_BYTES,

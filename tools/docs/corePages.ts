@@ -5,6 +5,7 @@ import { CODES, type CodeEntry } from '../../core/src/errors.js';
 import * as coreLimits from '../../core/src/limits.js';
 import * as countersigningLimits from '../../core/src/countersigningLimits.js';
 import * as linkLimits from '../../core/src/linkLimits.js';
+import * as memoryLimits from '../../core/src/memoryLimits.js';
 import * as programLimits from '../../core/src/programLimits.js';
 import {
   CHAIN_MECHANISMS,
@@ -256,6 +257,9 @@ export function limits(): Page {
     'These limits are the same on every node. Values that a chain can choose are in parameters.md.',
     '',
     ...table(titles, limitRows(coreLimits, file)),
+    "## A client's memory",
+    '',
+    ...table(titles, limitRows(memoryLimits, 'core/src/memoryLimits.ts')),
     "## A home's link",
     '',
     ...table(titles, limitRows(linkLimits, 'core/src/linkLimits.ts')),

@@ -6,7 +6,7 @@ import {
   RPC_MAX_REQUESTS_BYTES,
   RPC_MEMORY_LOG_MS,
   RPC_MEMORY_PATIENCE_MS,
-} from '../../../core/src/limits.js';
+} from '../../../core/src/memoryLimits.js';
 
 /** `urgent`: status, transactions and the reads before a reveal. `single`: no batch. */
 export type RequestKind = 'urgent' | 'single' | 'batch';
@@ -46,7 +46,7 @@ export interface Claim {
 }
 
 export const MEMORY_USED_UP =
-  'this client has too many requests under way or responses unread: read them, or send less at once';
+  'this client has too many requests under way or responses unread: read them, or send less';
 
 /** About what a call holds while it waits for its result. A smaller result is always kept. */
 export const PENDING_CALL_BYTES = 4096;
@@ -163,7 +163,7 @@ export class MemoryQuota {
 
   #createClaim(pool: Pool, announcedBytes: number): Claim {
     let [requestBytes, responseBytes, users] = [0, 0, 1];
-    let untilMs: number | undefined;
+    let waitedMs = 0;
     const setRequest = (bytes: number): void => {
       pool.bytes += bytes - requestBytes;
       requestBytes = bytes;
@@ -175,11 +175,12 @@ export class MemoryQuota {
         this.#responseBytes += bytes;
       },
       mayCall: (kind) => this.#mayCall(claim, kind, this.measureHeld()),
-      waitToCall: (kind) => {
-        const endMs = untilMs ?? performance.now() + this.patienceMs;
-        untilMs = endMs;
-        const isLate = (): boolean => performance.now() >= endMs;
-        return this.#wait(isLate, (heldBytes) => this.#mayCall(claim, kind, heldBytes));
+      waitToCall: async (kind) => {
+        const sinceMs = performance.now() - waitedMs;
+        const isLate = (): boolean => performance.now() - sinceMs >= this.patienceMs;
+        const hasRoom = await this.#wait(isLate, (held) => this.#mayCall(claim, kind, held));
+        waitedMs = performance.now() - sinceMs;
+        return hasRoom;
       },
       endCalls: () => {
         if (this.#leader === claim) this.#leader = undefined;
@@ -228,8 +229,9 @@ export class MemoryQuota {
     this.#isReviewDue = false;
     const heldBytes = this.measureHeld();
     for (const waiter of this.#waiters) {
-      const hasRoom = waiter.check(heldBytes);
-      if (!hasRoom && !waiter.isGone()) continue;
+      const isGone = waiter.isGone();
+      const hasRoom = !isGone && waiter.check(heldBytes);
+      if (!hasRoom && !isGone) continue;
       this.#waiters.delete(waiter);
       waiter.end(hasRoom);
       if (hasRoom) return void this.#reviewSoon();

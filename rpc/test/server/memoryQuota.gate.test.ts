@@ -4,7 +4,8 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { z } from 'zod';
-import { RPC_MAX_BODY_BYTES, RPC_MAX_HELD_BYTES } from '../../../core/src/limits.js';
+import { RPC_MAX_BODY_BYTES } from '../../../core/src/limits.js';
+import { RPC_MAX_HELD_BYTES } from '../../../core/src/memoryLimits.js';
 import { floodOverHttp, writeBatch } from '../../../test/support/flood.js';
 import { until } from '../../../test/support/until.js';
 import { createDispatch } from '../../src/server/dispatch.js';
@@ -46,7 +47,7 @@ async function serve(t: TestContext) {
   return { url, seen, post };
 }
 
-test('unread responses stop the batches of their token, but not its status or others', async (t) => {
+test('unread responses stop the batches of a token, but not its status or others', async (t) => {
   const { url, seen, post } = await serve(t);
   const sockets = floodOverHttp({
     url,
@@ -128,7 +129,7 @@ test('a request of many values is charged more than one long string', async () =
   assert.ok((await measureWait(Array(500_000).fill(0))) > 0);
 });
 
-test('calls without room are refused, and only a read may be repeated after its result', async () => {
+test('calls without room are refused, and after its result only a read is repeated', async () => {
   const late = async (): Promise<string> => PIECE;
   const methods = {
     now: define(() => PIECE),
