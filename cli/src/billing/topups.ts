@@ -124,6 +124,7 @@ const NOT_UNDERSTOOD: Partial<Record<Omission, string>> = {
   width: 'it has more cells than columns',
   repeated: 'it repeats a row with the same id',
   aboveHeader: 'it is above the titles',
+  cut: 'it seems cut off; if it is whole, end the file with a line break',
   amount: 'the amount cannot be read',
   decimalMark: 'the decimal mark is open',
   direction: 'its direction is neither "incoming" nor "outgoing" in the mapping',

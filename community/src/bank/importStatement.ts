@@ -6,6 +6,7 @@ import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
 import { isOpeningHeader, namesMembers } from '../ledger/openingList.js';
 import type { Register } from '../register/database.js';
+import { correctContinued, describeOpenEnd } from './continuedExports.js';
 import {
   type Entry,
   type EntryState,
@@ -210,6 +211,7 @@ function noteImport(register: Register, contents: BankFileContents, additions: A
     afterStatement,
     lastStatement,
     marks: JSON.stringify(marks),
+    ...describeOpenEnd(contents),
   };
   saveImport(register, { name, kind, digest, count, layout, mapping, ...ids, ...span });
 }
@@ -221,6 +223,7 @@ export function recordFile(
   options: ImportOptions,
 ): ImportResult {
   const { reports, rejections, unbalancedLines, mismatches = [], orderFiles = [] } = contents;
+  correctContinued(register, contents);
   const afterEntry = readLastId(register, 'bank_entries');
   const afterStatement = readLastId(register, 'bank_statements');
   const marked = new Set(listMarked(register));

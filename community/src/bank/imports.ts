@@ -31,6 +31,9 @@ export interface StoredImport {
   readonly layout: string | undefined;
   /** JSON. */
   readonly mapping: string | undefined;
+  /** The length and digest of a table without a final line break, which a file may continue. */
+  readonly openBytes: number | undefined;
+  readonly openDigest: string | undefined;
 }
 
 export interface ImportRow

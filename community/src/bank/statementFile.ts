@@ -32,7 +32,9 @@ import { type OrderFile, readOrderFile } from '../../../formats/src/bank/orderFi
 import type { Transaction } from '../../../formats/src/bank/transaction.js';
 import { createFileError } from '../../../formats/src/files/fileError.js';
 import { readBytes } from '../../../formats/src/files/read.js';
+import { endsInCharacter } from '../../../formats/src/table/cutRow.js';
 import type { Register } from '../register/database.js';
+import { findCutLine } from './cutExports.js';
 import { type FileKind, listMappings } from './imports.js';
 import { listOwnIbans } from './ownAccounts.js';
 import type { StatementHead } from './statementChain.js';
@@ -173,6 +175,8 @@ export function openBankFile(
   bytes: Uint8Array = readBytes(file, MAX_BANK_STATEMENT_BYTES),
 ): OpenedFile {
   const name = basename(file);
+  if (endsInCharacter(bytes))
+    throw createFileError({ file: name }, explain('errors.intervals.lastRowIncomplete'));
   const table = isCamt(name, bytes)
     ? undefined
     : openExport(name, bytes, {
@@ -197,7 +201,10 @@ export function readBankFile(
     if (!isComplete(table.mapping))
       throw createFileError(table, explain('errors.bankFile.incomplete'));
     const ibans = listOwnIbans(register);
-    const read = readCsvEntries(table, table.mapping, { currency, nowMs, ibans });
+    const context = { currency, nowMs, ibans };
+    const asWhole = readCsvEntries(table, table.mapping, context);
+    const cutLine = findCutLine(register, table, asWhole);
+    const read = cutLine ? readCsvEntries(table, table.mapping, { ...context, cutLine }) : asWhole;
     const { unbalancedLines, balanceCheck } = read;
     const reports = [convertTable(read, ibans)];
     return { ...opened, kind: 'table', reports, rejections: [], unbalancedLines, balanceCheck };

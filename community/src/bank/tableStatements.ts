@@ -8,7 +8,8 @@ import { listStatements, type StatementHead } from './statementChain.js';
 import { isPosted } from './twins.js';
 import { discardEntry } from './unpost.js';
 
-function removeStatement(register: Register, id: number, filler: number | undefined): void {
+/** Its entries become provisional, unless another statement shows them too. */
+export function removeStatement(register: Register, id: number, filler: number | undefined): void {
   register.run('DELETE FROM bank_statements WHERE id = ?', id);
   for (const entry of listEntries(register, 'statement = ?', id)) {
     const sql = 'SELECT statement FROM bank_repeats WHERE entry = ?';

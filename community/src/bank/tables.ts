@@ -108,6 +108,11 @@ const TABLE_STATEMENT_SCHEMA = `
 ALTER TABLE bank_statements ADD COLUMN isTable INTEGER NOT NULL DEFAULT 0;
 `;
 
+const OPEN_END_SCHEMA = `
+ALTER TABLE bank_imports ADD COLUMN openBytes INTEGER;
+ALTER TABLE bank_imports ADD COLUMN openDigest TEXT;
+`;
+
 /** SQL for a row of `bank_payouts`. */
 export const IS_UNPAID_PAYOUT = `(NOT isRedeemed OR ${selectOpenCents('number')} != 0)`;
 
@@ -211,6 +216,7 @@ export const BANK_TABLES: RegisterExtension = {
     STATEMENT_SCHEMA,
     IMPORT_SCHEMA,
     TABLE_STATEMENT_SCHEMA,
+    OPEN_END_SCHEMA,
   ],
   listObstacles,
   eraseMember,

@@ -32,7 +32,7 @@ import { NOT_BOOKED, normalise, REVERSAL_STEMS } from './vocabulary.js';
 /** Why a row is left out. All but the first four mean that it is not understood. */
 export type Omission =
   | ('noPayment' | 'chosen' | 'notBooked' | 'otherCurrency')
-  | ('date' | 'dateOrder' | 'status' | 'width' | 'repeated' | 'aboveHeader')
+  | ('date' | 'dateOrder' | 'status' | 'width' | 'repeated' | 'aboveHeader' | 'cut')
   | AmountFault;
 
 export interface LeftOutRow {
@@ -57,6 +57,8 @@ export interface CsvContext {
   readonly nowMs: number;
   /** The community's. */
   readonly ibans: readonly string[];
+  /** Of a row that is cut off. */
+  readonly cutLine?: number;
 }
 
 interface PaymentRow extends Figures {
@@ -96,6 +98,7 @@ function createRowReader(
     const [day, otherDay] = readDays(row);
     const money = select(...AMOUNT_ROLES, 'fee').filter(hasMoney);
     if (skipLines.includes(row.line)) return 'chosen';
+    if (row.line === context.cutLine) return 'cut';
     if (row.line < header.line) return day && money.some(splitAmount) ? 'aboveHeader' : 'noPayment';
     if (isWide(row)) return 'width';
     // A dated row with an empty amount may have its money in a column that the mapping lacks.
@@ -191,7 +194,7 @@ function refuseSecondHeader({ file, header, rows }: BankRows, mapping: BankMappi
 }
 
 /** Rows that are left out for these reasons are no part of the account's balance. */
-const OUTSIDE_BALANCE: readonly Omission[] = ['otherCurrency', 'width', 'repeated'];
+const OUTSIDE_BALANCE: readonly Omission[] = ['otherCurrency', 'width', 'repeated', 'cut'];
 
 /** Reads each row, and then leaves out those that the others explain. Throws FILE_FORMAT. */
 function sortRows(table: BankRows, mapping: BankMapping, context: CsvContext) {

@@ -36,6 +36,7 @@ export interface BankExport extends BankRows {
   /** Equal for all exports with these columns. */
   readonly layout: string;
   readonly sheets: readonly string[];
+  readonly isUnterminated: boolean;
 }
 
 export interface ExportOptions {
@@ -223,6 +224,7 @@ export function openExport(file: string, bytes: Uint8Array, options: ExportOptio
     isAmbiguous,
     profile: given ? undefined : profile,
     layout: computeLayout(match),
+    isUnterminated: table.isUnterminated,
     sheets: all.flatMap(({ sheet }) => sheet ?? []),
   };
 }
