@@ -7,7 +7,8 @@ const SENDER = 'data@grid.example';
 const POLICY = { senders: [SENDER, '@hub.grid.example'], authServer: 'mx.test', isClosed: false };
 
 function judge(results: string | undefined, from = [SENDER], policy: SenderPolicy = POLICY) {
-  const { distrust } = judgeSender({ from, results }, policy);
+  const headers = results === undefined ? [] : [{ key: 'authentication-results', value: results }];
+  const { distrust } = judgeSender({ from, headers }, policy);
   return distrust?.reason.replace('errors.inbox.', '') ?? 'trusted';
 }
 
@@ -89,4 +90,63 @@ test('a closed mailbox needs no header, but an allowed sender', () => {
   assert.equal(judge(undefined), 'unchecked');
   assert.equal(judge(undefined, [SENDER], closed), 'trusted');
   assert.equal(judge(undefined, ['a@other.example'], closed), 'stranger');
+});
+
+const ENTRY = 'from mail.grid.example (mail.grid.example [192.0.2.1]) by mx.host.example';
+const INSIDE = 'from mx4.host.example (localhost [127.0.0.1]) by store.internal with ESMTP';
+const NO_POLICY = 'host.example; dmarc=none header.from=grid.example';
+const SIGNED = 'host.example; dkim=pass header.d=grid.example';
+const describeIcloud = (result: string): string[] => [
+  'from smtpin-11 by mailgateway-5 with SMTP',
+  ENTRY,
+  'by mail.grid.example',
+  'bimi.icloud.com; bimi=none',
+  'dmarc.icloud.com; dmarc=none header.from=grid.example',
+  `dkim-verifier.icloud.com; dkim=${result} header.d=grid.example`,
+  'spf.icloud.com; spf=none smtp.mailfrom=grid.example',
+];
+
+/** Each has its verdict, the name in the source, and its headers from the top down. */
+const MAILS: readonly (readonly [string, string, ...string[]])[] = [
+  ['trusted', 'host.example', NO_POLICY, SIGNED, ENTRY],
+  ['trusted', 'host.example', INSIDE, 'mx4.host.example; bimi=none', `mx4.${SIGNED}`, ENTRY],
+  ['trusted', 'host.example', 'by 2001:db8::1 with SMTP', `atlas12.${SIGNED}`, ENTRY],
+  ['trusted', 'host.example', ENTRY, SIGNED],
+  ['trusted', 'icloud.com', ...describeIcloud('pass')],
+  // Release 0.10.0 suggested this name.
+  ['trusted', 'bimi.icloud.com', ...describeIcloud('pass')],
+  ['unvouched', 'host.example', SIGNED, 'host.example; dmarc=fail header.from=grid.example', ENTRY],
+  // In the rest, the sender has written the header that passes.
+  ['unvouched', 'host.example', NO_POLICY, ENTRY, SIGNED, ENTRY],
+  ['unvouched', 'host.example', NO_POLICY, SIGNED],
+  ['unvouched', 'host.example', INSIDE, ENTRY, NO_POLICY, SIGNED, ENTRY],
+  ...[
+    'from mx.host.example (unknown [192.0.2.1]) by mx.host.example',
+    'from [10.0.0.1] (unknown [IPv6:2001:db8::1]) by mx.host.example',
+    'from [192.0.2.1] (port=4711 helo=[127.0.0.1]) by mx.host.example with esmtp',
+    'from webmail (localhost [127.0.0.1]) by mx.host.example with ESMTPSA',
+    'from mail.other.example by mx.host.example',
+  ].map((hop) => ['unvouched', 'host.example', hop, NO_POLICY, SIGNED, ENTRY] as const),
+  ['unvouched', 'host.example', INSIDE, 'host.example; dkim=none', SIGNED, ENTRY],
+  [
+    'unvouched',
+    'icloud.com',
+    ...describeIcloud('none'),
+    SIGNED.replace('host.example', 'icloud.com'),
+  ],
+  ['unchecked', 'host.example', ENTRY, `a.${SIGNED}`, ENTRY],
+  ['unchecked', 'host.example', `other${SIGNED}`, ENTRY],
+  ['unchecked', 'host.example', 'other.example; none', SIGNED, ENTRY],
+  ['unchecked', 'host.example', ...describeIcloud('none'), SIGNED],
+];
+
+test('of several headers, only those count that no sender can have written', () => {
+  for (const [verdict, authServer, ...values] of MAILS) {
+    const headers = values.map((value) => ({
+      key: /^(from|by) /.test(value) ? 'received' : 'authentication-results',
+      value,
+    }));
+    const { distrust } = judgeSender({ from: [SENDER], headers }, { ...POLICY, authServer });
+    assert.equal(distrust?.reason.split('.').at(-1) ?? 'trusted', verdict, values.join('\n'));
+  }
 });

@@ -4,6 +4,7 @@ import type { TestContext } from 'node:test';
 import type { Dovecot } from '../../test/support/dovecot.js';
 import type { Vsftpd } from '../../test/support/vsftpd.js';
 import { startDovecot } from '../../test/support/dovecot.js';
+import { createTempFolder } from '../../test/support/tempFolder.js';
 import { fetchSource } from '../src/inbox/fetch.js';
 import { listSources, rewindSource, saveSource, sourceSettings } from '../src/inbox/sources.js';
 import type { Register } from '../src/register/database.js';
@@ -48,12 +49,7 @@ export function mailFiles(server: Dovecot, files: Files, given: Partial<MailOpti
 const CHAIN_FACTS = { money: { currency: 'EUR' }, markets: [], ties: [] };
 const client = { call: async () => CHAIN_FACTS } as unknown as Office['client'];
 
-/** Starts a mailbox, and makes it the register's source. */
-export async function connectMailbox(t: TestContext, register: Register) {
-  const server = await startDovecot();
-  t.after(() => server.stop());
-  const settings = sourceSettings.parse(describeMailbox(server));
-  const id = await saveSource(register, { settings, password: server.password });
+function createFetchers(register: Register, id: number) {
   /** Returns how many files were imported, and how many have begun to wait. */
   async function fetchNew(): Promise<[number, number]> {
     const [source] = listSources(register).filter((one) => one.id === id);
@@ -64,7 +60,23 @@ export async function connectMailbox(t: TestContext, register: Register) {
     rewindSource(register, id);
     return fetchNew();
   }
+  return { id, fetchNew, fetchAll };
+}
+
+/** Makes a new folder the register's source. */
+export async function connectFolder(register: Register) {
+  const path = createTempFolder('incoming');
+  const id = await saveSource(register, { settings: { kind: 'folder', path } });
+  return { path, ...createFetchers(register, id) };
+}
+
+/** Starts a mailbox, and makes it the register's source. */
+export async function connectMailbox(t: TestContext, register: Register) {
+  const server = await startDovecot();
+  t.after(() => server.stop());
+  const settings = sourceSettings.parse(describeMailbox(server));
+  const id = await saveSource(register, { settings, password: server.password });
   const mail = (files: Files, given?: Partial<MailOptions>): void =>
     mailFiles(server, files, given);
-  return { server, id, mail, fetchNew, fetchAll };
+  return { server, mail, ...createFetchers(register, id) };
 }

@@ -115,7 +115,11 @@ async function fetchFolder(books: Books, random: Random): Promise<void> {
   const readImports = () =>
     Promise.all([site.call('data_imports', {}), site.call('bank_imports', {})]);
   const imports = await readImports();
+  const { counts, recent } = await site.call('inbox_get', {});
+  const older = (await site.call('inbox_get', { before: recent[0]?.id })).recent;
+  assert.deepEqual(older.slice(0, recent.length - 1), recent.slice(1));
   await site.call('inbox_rereadSource', { id });
+  assert.deepEqual((await site.call('inbox_get', {})).counts, counts, 'each arrival counts once');
   await site.call('inbox_removeSource', { id });
   assert.deepEqual(await readImports(), imports, 'each file counts once');
   await checkAccounts(books);

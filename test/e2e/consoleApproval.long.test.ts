@@ -1,7 +1,7 @@
 // The routine of docs/operators/monthly-approval.md in a browser: a source is set up, a file that
 // waits is answered, and the second month takes four clicks on a phone.
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before } from 'node:test';
 import { unzipSync } from 'fflate';
@@ -56,6 +56,7 @@ step('a source is tested and saved, and a file that waits opens in its view', as
   await see('The folder can be read, and has 3 files.');
   await ui.submit('Save and fetch');
   await see('One file was imported, and 2 wait for you.');
+  await see('Arrivals so far: 1 imported, 2 waiting, 0 not needed, 0 dismissed.');
   await checkFit('the inbox');
   await findBarriers(ui.page, 'the inbox');
   await press('Dismiss: broken.xml');
@@ -72,6 +73,16 @@ step('a source is tested and saved, and a file that waits opens in its view', as
   await ui.page.getByRole('button', { name: 'Assign', exact: true }).waitFor();
   await goTo('Meter data', 'Inbox');
   await press('Dismiss: new.csv');
+  for (let n = 1; n <= 25; n++)
+    copyFileSync(join(folder, 'april.csv'), join(folder, `copy-${n}.csv`));
+  await press('Fetch now');
+  await see('Arrivals so far: 1 imported, 0 waiting, 25 not needed, 3 dismissed.');
+  const findRow = (name: string) => ui.page.getByRole('listitem').filter({ hasText: name });
+  await see(/not needed.*the same file has arrived before/is, findRow('copy-25.csv'));
+  await press('Older files');
+  await see('imported', findRow('april.csv'));
+  await press('Back to the newest');
+  await see('copy-25.csv');
 });
 
 step('the second month takes four clicks on a phone', async () => {

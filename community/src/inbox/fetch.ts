@@ -28,18 +28,20 @@ export async function fetchSource(
     origin: source.label,
     limits: UNPACKED_LIMITS,
     messages,
-    readMeters: importer && ((file) => importer.attempt(file)),
+    readMeters: importer && ((file, answers) => importer.attempt(file, answers)),
     chain: await readChainFacts(client),
   });
   if (!intake.retry(hasTime)) return { ...intake.counts, hasMore: true };
   let count = 0;
-  for await (const { files, mark } of openDeliveries(register, source)) {
+  for await (const { files, mark, needsRetry } of openDeliveries(register, source)) {
     for (const file of files) intake.take(file);
+    if (needsRetry) continue;
     const sql =
       'INSERT OR REPLACE INTO inbox_marks SELECT id, ?, ? FROM inbox_sources WHERE id = ?';
     register.transact(() => register.run(sql, mark.key, mark.value, source.id));
     onProgress?.('files', ++count, count + 1);
     if (!hasTime()) return { ...intake.counts, hasMore: true };
   }
+  intake.dropMendedEntries();
   return { ...intake.counts, hasMore: false };
 }

@@ -14,17 +14,34 @@ export interface FolderFile {
   readonly stamp: string;
   /** 0 if the server does not tell. */
   readonly modifiedMs: number;
+  /** Why this entry, which may be a subfolder, cannot be read. */
+  readonly fault?: ProtocolError;
 }
 
 export interface Folder {
   readonly maxBytes: number;
   list(): Promise<FolderFile[]>;
-  /** Throws FILE_FORMAT, NOT_FOUND or TOO_LARGE for a fault of this file alone. */
+  /** Throws NOT_FOUND or TOO_LARGE for a fault of this file, and FILE_FORMAT if that may pass. */
   load(path: string): Promise<Uint8Array>;
+  /** By default, a file is listed under its path. */
+  formatName?(path: string): string;
 }
 
-/** Names under which browsers, mail and transfer programs write a file before they rename it. */
-export const UNFINISHED = /^[.~]|\.(part|partial|filepart|crdownload|download|tmp)$|^Thumbs\.db$/i;
+const SYSTEM_NAMES = [
+  ...['Thumbs\\.db', 'desktop\\.ini', '.*[:\\uf03a]Zone\\.Identifier', '__MACOSX', 'Icon\\r'],
+  ...['[#@]recycle', '\\$RECYCLE\\.BIN', 'RECYCLER', 'Network Trash Folder', 'Temporary Items'],
+  ...['#snapshot', '@Recently-Snapshot', '@eaDir', '@tmp'],
+  ...['System Volume Information', 'lost\\+found'],
+];
+
+/**
+ * Names that are no arrival: those under which browsers, mail and transfer programs write a file
+ * before they rename it, and those that a system or a NAS keeps for itself, such as a recycle bin.
+ */
+export const UNFINISHED = new RegExp(
+  `^[.~]|\\.(part|partial|filepart|crdownload|download|tmp)$|^(${SYSTEM_NAMES.join('|')})$`,
+  'i',
+);
 
 /** Throws TOO_LARGE. */
 export function checkEntryCount(count: number): void {
@@ -45,15 +62,17 @@ const createMark = ({ path, stamp }: FolderFile): Delivery['mark'] => ({
 export const selectUnmarked = (
   files: readonly FolderFile[],
   readMark: Access['readMark'],
-): FolderFile[] =>
-  files.filter((file) => file.size > 0 && readMark(createMark(file).key) !== file.stamp);
+): FolderFile[] => files.filter((file) => readMark(createMark(file).key) !== file.stamp);
 
-async function loadFile(folder: Folder, { path: name, size }: FolderFile): Promise<DeliveredFile> {
-  if (size > folder.maxBytes) return { name, error: refuseSize(folder.maxBytes) };
+async function loadFile(folder: Folder, file: FolderFile): Promise<DeliveredFile> {
+  const { path, size, stamp, fault } = file;
+  const name = folder.formatName?.(path) ?? path;
+  const error = size > folder.maxBytes ? refuseSize(folder.maxBytes) : fault;
+  if (error !== undefined) return { name, id: stamp, error };
   try {
-    return { name, bytes: await folder.load(name) };
+    return { name, bytes: await folder.load(path) };
   } catch (error) {
-    if (error instanceof ProtocolError) return { name, error };
+    if (error instanceof ProtocolError) return { name, id: stamp, error };
     throw error;
   }
 }
@@ -68,8 +87,11 @@ export async function* deliverSettled(
   const settled = later
     .filter(({ path, stamp }) => stamps.get(path) === stamp)
     .sort((a, b) => a.modifiedMs - b.modifiedMs || (a.path < b.path ? -1 : 1));
-  for (const file of settled)
-    yield { files: [await loadFile(folder, file)], mark: createMark(file) };
+  for (const entry of settled) {
+    const file = await loadFile(folder, entry);
+    const needsRetry = 'error' in file && file.error.code === 'FILE_FORMAT';
+    yield { files: [file], mark: createMark(entry), needsRetry };
+  }
 }
 
 export async function* deliverFolder(

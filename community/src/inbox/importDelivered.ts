@@ -10,8 +10,10 @@ import type { DataFile } from '../../../formats/src/intervals/read.js';
 import { SDAT_TOTALS } from '../../../formats/src/intervals/sdat.js';
 import type { SeriesTotal } from '../../../formats/src/intervals/totals.js';
 import { findPoint } from '../../../formats/src/portal/points.js';
+import { endsInCharacter } from '../../../formats/src/table/cutRow.js';
 import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { mayBeCut } from '../bank/cutExports.js';
 import { listMappings, readLastId } from '../bank/imports.js';
 import { type ImportOptions, recordFile } from '../bank/importStatement.js';
 import { isProposed, openBankFile, readBankFile } from '../bank/statementFile.js';
@@ -20,7 +22,16 @@ import type { Outcome } from '../importing/importer.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
 import { hashPoint, type InboxFile, namesErasedPoint } from '../register/inboxTables.js';
+import {
+  endsInCutRow,
+  endsInZeros,
+  INCOMPLETE,
+  isOpenEnded,
+  isStartOfImported,
+  REPLACED,
+} from './cutFiles.js';
 import { refuseSize } from './folderFiles.js';
+import { recogniseWrapper } from './mailFiles.js';
 
 export interface Result extends Pick<InboxFile, 'state' | 'kind'> {
   readonly reason?: Explanation;
@@ -45,14 +56,17 @@ export interface MessageReader {
 export interface Readers {
   readonly messages?: MessageReader | undefined;
   /** Undefined in a prepaid community. */
-  readonly readMeters: ((file: DataFile) => Outcome) | undefined;
+  readonly readMeters: ((file: DataFile, answers?: { isPreview: true }) => Outcome) | undefined;
   /** Undefined where statements are not to be booked. */
   readonly chain: Omit<ImportOptions, 'file'> | undefined;
 }
 
 const MAX_NAMED_POINTS = 5;
 /** Covering letters, logos and signatures. */
-const NO_DATA = /\.(pdf|html?|png|jpe?g|gif|svg|p7s|asc|sig|ics|vcf)$/i;
+const NO_DATA = /\.(pdf|html?|png|jpe?g|gif|svg|webp|bmp|p7s|asc|sig|ics|vcf)$/i;
+const PICTURE = /^(\x89PNG|\xff\xd8\xff|GIF8)/;
+/** Exchange gives this name to the rest of a letter, but also to a file that had none. */
+const LETTER_PART = /(^|\/)ATT\d+\.txt$/i;
 const START_BYTES = 4096;
 
 const readStart = ({ bytes }: DataFile): string =>
@@ -86,6 +100,8 @@ function bookStatement(
   if (register.get('SELECT 1 FROM bank_withdrawn WHERE digest = ?', opened.digest))
     throw refuse(explain('errors.inbox.withdrawn'));
   const contents = readBankFile(register, opened, chain.currency);
+  const isCut = contents.reports.some(({ leftOut }) => leftOut.at(-1)?.reason === 'cut');
+  if (isCut || (opened.table && mayBeCut(opened.table))) throw refuse(INCOMPLETE);
   if (contents.orderFiles?.length) throw refuse(explain('errors.inbox.orderFile'));
   if (readCommunity(register).iban === '') throw refuse(explain('errors.inbox.noIban'));
   const before = readLastId(register, 'bank_imports');
@@ -182,20 +198,51 @@ function isKnownExport(register: Register, { name, bytes }: DataFile): boolean {
   return attempt(() => hasRememberedLayout(name, bytes, listMappings(register))) === true;
 }
 
+const SUPERSEDED: Result = { state: 'ignored', kind: 'meters', reason: REPLACED };
+
+/** A cut table must not overrule values, and its whole version may have come first. */
+function judgeCutTable(register: Register, file: DataFile, preview: Outcome): Result | undefined {
+  const totals = 'totals' in preview ? preview.totals : [];
+  if (isStartOfImported(register, file, totals)) return SUPERSEDED;
+  if (NO_DATA.test(file.name) || LETTER_PART.test(file.name) || !endsInCutRow(file))
+    return undefined;
+  if (hasErasedValues(register, totals) || mentionsErased(register, file)) return ERASED;
+  const dependsOnName = findPoint(basename(file.name)) !== undefined;
+  return { ...wait('meters', INCOMPLETE), dependsOnName };
+}
+
+/** What no importer is asked about. */
+function judgeForm(register: Register, file: DataFile): Result | undefined {
+  if (PICTURE.test(readStart(file))) return { state: 'ignored', kind: 'other' };
+  const isUnwritten =
+    (endsInZeros(file.bytes) || endsInCharacter(file.bytes)) && !NO_DATA.test(file.name);
+  const reason = recogniseWrapper(file) ?? (isUnwritten ? INCOMPLETE : undefined);
+  return reason && (mentionsErased(register, file) ? ERASED : wait('other', reason));
+}
+
 /** Inside a transaction. Throws only for the register's own faults. */
 export function importDelivered(register: Register, file: DataFile, readers: Readers): Result {
+  const unread = judgeForm(register, file);
+  if (unread !== undefined) return unread;
   const message = readers.messages && readMessage(register, file, readers.messages);
   if (message !== undefined) return message;
   const kind = recogniseBytes(file.name, file.bytes);
   const isXml = /^\W{0,8}<[?!\w]/.test(readStart(file).replace(/^\xef\xbb\xbf/, ''));
   if (readers.chain && (isXml ? kind === 'bank' : isKnownExport(register, file)))
     return readStatement(register, file, readers);
+  const mayBeMeters = kind === 'meters' || kind === undefined;
+  const isOpen = mayBeMeters && isOpenEnded(file.bytes);
+  const preview = isOpen ? readers.readMeters?.(file, { isPreview: true }) : undefined;
+  const cut = preview && judgeCutTable(register, file, preview);
+  if (cut !== undefined) return cut;
   const outcome = readers.readMeters?.(file);
+  if (outcome && 'questions' in outcome && isStartOfImported(register, file, outcome.totals))
+    return SUPERSEDED;
   if (outcome !== undefined && !('error' in outcome))
-    if (!('questions' in outcome) || kind === 'meters' || kind === undefined)
-      return judgeValues(register, outcome);
+    if (!('questions' in outcome) || mayBeMeters) return judgeValues(register, outcome);
   if (NO_DATA.test(file.name)) return { state: 'ignored', kind: 'other' };
   if (kind === 'bank') return readStatement(register, file, readers);
+  if (kind === undefined && LETTER_PART.test(file.name)) return { state: 'ignored', kind: 'other' };
   if (mentionsErased(register, file)) return ERASED;
   if (kind === 'prices' || kind === 'members')
     return wait('other', explain('errors.inbox.belongs', { kind }));

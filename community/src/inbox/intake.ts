@@ -10,8 +10,8 @@ import {
   type ReadOptions,
   unpackFile,
 } from '../../../formats/src/intervals/read.js';
-import { explainError } from '../../../messages/src/explainedError.js';
-import { type Explanation, explain } from '../../../messages/src/explanation.js';
+import { ExplainedError, explainError } from '../../../messages/src/explainedError.js';
+import { explain } from '../../../messages/src/explanation.js';
 import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import { listMappings } from '../bank/imports.js';
 import { listOwnIbans } from '../bank/ownAccounts.js';
@@ -25,11 +25,22 @@ import {
   readCopy,
 } from '../register/inboxTables.js';
 import { listPoints } from '../register/points.js';
+import {
+  describeStart,
+  dismissEarlier,
+  INCOMPLETE,
+  isOpenEnded,
+  REPLACED,
+  replaceStarts,
+  replaceUnread,
+  type Start,
+} from './cutFiles.js';
 import { MAX_COPIES, MAX_COPIES_BYTES, MAX_STRANGERS } from './limits.js';
 import { importDelivered, type Readers, type Result } from './importDelivered.js';
 import type { DeliveredFile } from './source.js';
 
-type Arrival = Pick<InboxFile, 'source' | 'origin' | 'sender' | 'name' | 'receivedMs'>;
+type Arrival = Pick<InboxFile, 'source' | 'origin' | 'sender' | 'name' | 'receivedMs' | 'arrival'>;
+type Row = Arrival & Pick<InboxFile, 'digest' | 'hash' | 'copyBytes'> & Start;
 
 export interface IntakeOptions extends Readers, Pick<ReadOptions, 'limits' | 'onSkipped'> {
   readonly source: number;
@@ -42,12 +53,21 @@ export interface IntakeOptions extends Readers, Pick<ReadOptions, 'limits' | 'on
 }
 
 const MAX_NAME_CHARS = 1000;
+/** These entries of a folder are no files, so nothing is lost when they go. */
+const ENTRY_FAULTS = [
+  ...['errors.inbox.unreadableFolder', 'errors.inbox.brokenLink'],
+  'errors.intervals.notRegularFile',
+];
+/** An empty file of another name only signals something, such as the end of a transfer. */
+const DATA_NAME = /\.(csv|tsv|xml|xlsx|json|edi|zip|gz)$/i;
 
 function computeHash(...parts: readonly (Uint8Array | string)[]): Buffer {
   const hash = createHash('sha256');
   for (const part of parts) hash.update(part);
   return hash.digest();
 }
+
+const isBlank = (bytes: Uint8Array): boolean => !bytes.some(Boolean);
 
 const cleanName = (name: string): string => name.replace(/\p{Cc}/gu, '_').slice(-MAX_NAME_CHARS);
 
@@ -67,6 +87,7 @@ export class Intake {
   readonly #register: Register;
   readonly #options: IntakeOptions;
   readonly #answers: string;
+  readonly #refused = new Set<string>();
   readonly #copies: { count: number; bytes: number };
 
   constructor(register: Register, options: IntakeOptions) {
@@ -80,29 +101,57 @@ export class Intake {
 
   /** Throws only for the register's own faults. */
   take(file: DeliveredFile): void {
-    const { source, origin, limits, onSkipped } = this.#options;
-    const sender = cleanName(file.sender ?? '');
-    const describe = (name: string): Arrival => {
-      return { source, origin, sender, name: cleanName(name), receivedMs: this.#register.now() };
-    };
-    const refuse = (name: string, error: ProtocolError): void => {
-      onSkipped?.(name, error);
-      const isOverLimit = limits !== undefined && 'bytes' in file && error.code === 'TOO_LARGE';
-      const reason = isOverLimit
-        ? explain('errors.inbox.archiveTooLarge', {
-            entries: limits.entries,
-            mebibytes: limits.bytes >> 20,
-          })
-        : omitFileName(explainError(error));
-      this.#list(describe(name), { state: 'waiting', kind: 'other', reason });
-    };
-    if ('error' in file) refuse(file.name, file.error);
-    else if ('distrust' in file) {
+    if ('error' in file) {
+      this.#refuse(this.#describe(file), file.error, file.start);
+    } else if ('unneeded' in file) {
+      this.#list(this.#describe(file), { state: 'ignored', kind: 'other', reason: file.unneeded });
+    } else if ('distrust' in file) {
       const state = file.isStranger ? 'ignored' : 'waiting';
-      this.#list(describe(file.name), { state, kind: 'sender', reason: file.distrust });
-    } else
-      for (const { name, bytes } of unpackFile(file, { limits, onSkipped: refuse }))
-        this.#takeBytes(describe(name), bytes);
+      this.#listSender(this.#describe(file), { state, kind: 'sender', reason: file.distrust });
+    } else this.#unpack(file);
+  }
+
+  #describe(
+    file: Pick<DeliveredFile, 'name' | 'sender' | 'id'>,
+    content: Uint8Array | '' = '',
+  ): Arrival {
+    const { source, origin } = this.#options;
+    const [name, sender] = [cleanName(file.name), cleanName(file.sender ?? '')];
+    const arrival = computeHash(JSON.stringify([name, file.id]), content);
+    return { source, origin, sender, name, arrival, receivedMs: this.#register.now() };
+  }
+
+  #unpack(file: DeliveredFile & DataFile): void {
+    const [register, { source, limits }] = [this.#register, this.#options];
+    const content = computeHash(file.bytes);
+    const describe = (name: string): Arrival => this.#describe({ ...file, name }, content);
+    const onSkipped = (name: string, error: ProtocolError): void => {
+      const { entries = 0, bytes = 0 } = limits ?? {};
+      const why = explain('errors.inbox.archiveTooLarge', { entries, mebibytes: bytes >> 20 });
+      const isOverLimit = limits !== undefined && error.code === 'TOO_LARGE';
+      const cause = isOverLimit ? new ExplainedError('TOO_LARGE', why) : error;
+      this.#refuse(describe(name), cause, name === file.name ? file.bytes : undefined);
+    };
+    if (file.sender === undefined && !isBlank(file.bytes))
+      replaceUnread(register, source, cleanName(file.name));
+    let isArchive = true;
+    for (const { name, bytes } of unpackFile(file, { limits, onSkipped })) {
+      isArchive &&= name !== file.name;
+      if (!isBlank(bytes)) this.#takeBytes(describe(name), bytes);
+      else if (bytes.length > 0 || DATA_NAME.test(name))
+        onSkipped(name, new ExplainedError('FILE_FORMAT', INCOMPLETE));
+      else {
+        const reason = explain('errors.inbox.empty');
+        this.#list(describe(name), { state: 'ignored', kind: 'other', reason });
+      }
+    }
+    if (isArchive) replaceStarts(register, file, false);
+  }
+
+  #refuse(arrival: Arrival, error: ProtocolError, start: Uint8Array | undefined): void {
+    this.#options.onSkipped?.(arrival.name, error);
+    const reason = omitFileName(explainError(error));
+    this.#list(arrival, { state: 'waiting', kind: 'other', reason }, describeStart(start));
   }
 
   /** Reads the copies again whose answers have changed. False if `hasTime` ended that early. */
@@ -121,6 +170,16 @@ export class Intake {
     return true;
   }
 
+  /** After a complete fetch, which has met every link and subfolder that is still faulty. */
+  dropMendedEntries(): void {
+    const register = this.#register;
+    const sql = `SELECT id, name FROM inbox_files WHERE state = 'waiting' AND kind = 'other'
+      AND source = ? AND reason ->> 'reason' IN (SELECT value FROM json_each(?))`;
+    const rows = register.all<InboxFile>(sql, this.#options.source, JSON.stringify(ENTRY_FAULTS));
+    for (const { id } of rows.filter(({ name }) => !this.#refused.has(name)))
+      register.transact(() => register.run('DELETE FROM inbox_files WHERE id = ?', id));
+  }
+
   #takeBytes(arrival: Arrival, bytes: Uint8Array): void {
     const hash = computeHash(bytes);
     const known = this.#register.get<InboxFile>(
@@ -135,6 +194,24 @@ export class Intake {
       !hasCopy(this.#register, known);
     if (known === undefined || lacksCopy || this.#options.onIncomplete !== undefined)
       this.#read(arrival, bytes, known);
+    else replaceStarts(this.#register, { name: arrival.name, bytes }, known.state === 'imported');
+    if (known !== undefined && this.#options.onIncomplete === undefined)
+      this.#listRepeat(arrival, known);
+  }
+
+  /** A source that is read again delivers the same arrivals, which are no repeats. */
+  #listRepeat(arrival: Arrival, known: InboxFile): void {
+    const isFirst = known.arrival
+      ? Buffer.compare(known.arrival, arrival.arrival ?? known.digest) === 0
+      : [arrival.name, ''].includes(known.name);
+    if (isFirst) return;
+    // A name that was forgotten must not come back.
+    const named = known.name === '' ? { ...arrival, name: '', sender: '' } : arrival;
+    this.#list(named, {
+      state: 'ignored',
+      kind: 'other',
+      reason: explain('errors.inbox.repeated'),
+    });
   }
 
   /** A bug in a reader must not keep a source's other files waiting. A command reports it. */
@@ -158,28 +235,31 @@ export class Intake {
       computeHash(bytes),
       arrival,
     ];
-    const isKept = register.transact(() => {
+    const { result, keepsCopy } = register.transact(() => {
       const result = this.#attempt({ name, bytes }, source);
       const ownDigest = result.dependsOnName ? computeHash(hash, basename(name)) : hash;
       const digest = known?.digest ?? ownDigest;
       const hadCopy = known !== undefined && hasCopy(register, known);
       const keepsCopy = result.needsCopy === true && (hadCopy || this.#storeCopy(digest, bytes));
-      // A file that was still being written is replaced by its complete version.
-      if (sender === '' && known === undefined)
-        register.run(
-          `UPDATE inbox_files SET state = 'dismissed'
-           WHERE state = 'waiting' AND kind = 'other' AND source = ? AND name = ?`,
-          ...[source, name],
-        );
-      this.#save({ ...arrival, digest, hash, copyBytes: keepsCopy ? bytes.length : 0 }, result);
+      const mayContinue =
+        result.state === 'waiting' || (result.state === 'imported' && isOpenEnded(bytes));
+      const start = describeStart(mayContinue && !result.hasErased ? bytes : undefined);
+      const copyBytes = keepsCopy ? bytes.length : 0;
+      this.#save({ ...arrival, ...start, digest, hash, copyBytes }, result);
       if (
         result.state !== known?.state &&
         (result.state === 'imported' || result.state === 'waiting')
       )
         this.counts[result.state]++;
-      return keepsCopy;
+      return { result, keepsCopy };
     });
-    if (known !== undefined && !isKept) rmSync(locateCopy(register, known), { force: true });
+    if (known !== undefined && !keepsCopy) rmSync(locateCopy(register, known), { force: true });
+    const isImported = result.state === 'imported' || result.kind === 'points';
+    replaceStarts(register, { name, bytes }, isImported);
+    if (sender === '' && known === undefined) dismissEarlier(register, { source, name, hash });
+    // The importer has not reported these.
+    if (result.reason === INCOMPLETE || result.reason === REPLACED)
+      this.#options.onSkipped?.(name, new ExplainedError('FILE_FORMAT', result.reason));
   }
 
   /** False if the inbox is full, or the caller needs no copy. */
@@ -197,38 +277,59 @@ export class Intake {
     return true;
   }
 
-  /** Lists what was not loaded, once for each name and reason, and again after a dismissal. */
-  #list(arrival: Arrival, result: Result & { readonly reason: Explanation }): void {
+  /** Lists an arrival that no importer reads, once. */
+  #list(arrival: Arrival, result: Result, start: Start = describeStart(undefined)): void {
+    const register = this.#register;
+    const digest = computeHash(arrival.arrival ?? '', JSON.stringify(result.reason));
+    const known = register.get<InboxFile>('SELECT * FROM inbox_files WHERE digest = ?', digest);
+    // A path that was read meanwhile can fail again. What a longer file has replaced stays so.
+    const isBack = known?.state === 'ignored' && result.state === 'waiting' && !start.startBytes;
+    if (result.state === 'waiting') this.#refused.add(arrival.name);
+    if (known !== undefined && !isBack) return;
+    register.transact(() =>
+      this.#save({ ...arrival, ...start, digest, hash: undefined, copyBytes: 0 }, result),
+    );
+    if (result.state === 'waiting') this.counts.waiting++;
+  }
+
+  /** Counts a mail that was not read in the row of its sender, which a dismissal does not hide. */
+  #listSender(arrival: Arrival, result: Result): void {
     const register = this.#register;
     const digest = computeHash(JSON.stringify([arrival.source, arrival.name, result.reason]));
-    const sql = "SELECT 1 FROM inbox_files WHERE digest = ? AND state != 'dismissed'";
-    if (register.get(sql, digest) !== undefined) return;
     register.transact(() => {
+      const known = register.get<InboxFile>('SELECT * FROM inbox_files WHERE digest = ?', digest);
       register.run('DELETE FROM inbox_files WHERE digest = ?', digest);
-      this.#save({ ...arrival, digest, hash: undefined, copyBytes: 0 }, result);
+      const start = describeStart(undefined);
+      this.#save({ ...arrival, ...start, digest, hash: undefined, copyBytes: 0 }, result);
+      register.run(
+        'UPDATE inbox_files SET times = ? WHERE digest = ?',
+        (known?.times ?? 0) + 1,
+        digest,
+      );
       register.run(
         `DELETE FROM inbox_files WHERE id IN (SELECT id FROM inbox_files
            WHERE state = ? AND kind = 'sender' ORDER BY id DESC LIMIT -1 OFFSET ?)`,
         ...[result.state, MAX_STRANGERS],
       );
+      if (result.state === 'waiting' && known?.state !== 'waiting') this.counts.waiting++;
     });
-    if (result.state === 'waiting') this.counts.waiting++;
   }
 
-  #save(file: Arrival & Pick<InboxFile, 'digest' | 'hash' | 'copyBytes'>, result: Result): void {
+  #save(file: Row, result: Result): void {
     const { digest, hash, source, origin, sender, receivedMs, copyBytes } = file;
     const { state, kind, reason, bankImport, hasErased } = result;
     // A copy needs its name to be read again.
     const isErased = hasErased || (copyBytes === 0 && namesErasedPoint(this.#register, file.name));
     const name = isErased ? '' : file.name;
     this.#register.run(
-      `INSERT INTO inbox_files VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+      `INSERT INTO inbox_files VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, ?, ?)
        ON CONFLICT (digest) DO UPDATE SET (origin, sender, name, state, kind, reason, copyBytes,
-         triedWith, unapprovedImport) = (?4, ?5, ?6, ?8, ?9, ?10, ?11, ?12,
-         coalesce(?13, unapprovedImport))`,
+         triedWith, unapprovedImport, startBytes, startHash) = (?4, ?5, ?6, ?8, ?9, ?10, ?11, ?12,
+         coalesce(?13, unapprovedImport), ?15, ?16)`,
       ...[digest, hash, source, origin, sender, name, receivedMs, state, kind],
       ...[reason && JSON.stringify(reason), copyBytes, this.#answers],
       sender === '' ? undefined : bankImport,
+      ...[file.arrival, file.startBytes, file.startHash],
     );
   }
 }

@@ -6,6 +6,8 @@ export const MAX_SENDERS = 50;
 /** Of a mail, and of a file at a source. */
 export const MAX_DELIVERY_BYTES = 64 * MIB;
 export const MAX_ATTACHMENTS = 1000;
+/** Forwarded mails and signed envelopes inside each other. */
+export const MAX_MAIL_DEPTH = 10;
 /** Of an archive, with the archives inside it. */
 export const UNPACKED_LIMITS = { entries: 20_000, bytes: 256 * MIB } as const;
 /** Files and subfolders of a folder. */

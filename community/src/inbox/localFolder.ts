@@ -1,16 +1,27 @@
 // A folder on this machine as a source. It is polled, because file events do not work on network
 // shares.
-import { existsSync, lstatSync, readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
+import { isUtf8 } from 'node:buffer';
+import {
+  closeSync,
+  constants,
+  lstatSync,
+  openSync,
+  readdirSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
 import { isAbsolute, join, sep } from 'node:path';
 import { z } from 'zod';
-import { readBytes } from '../../../formats/src/files/read.js';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { explain } from '../../../messages/src/explanation.js';
+import { readBoundedFile } from '../../../platform/src/textFile.js';
 import {
   checkEntryCount,
   deliverFolder,
   type Folder,
   type FolderFile,
+  refuseSize,
   UNFINISHED,
 } from './folderFiles.js';
 import { MAX_DELIVERY_BYTES } from './limits.js';
@@ -22,46 +33,116 @@ export const localFolderSettings = z.strictObject({
 });
 type Settings = z.output<typeof localFolderSettings>;
 
-/** Ends with a separator, so that it begins the paths within it and no others. */
-const resolveLinks = (path: string): string =>
-  join(existsSync(path) ? realpathSync(path) : path, sep);
+// A name need not be UTF-8. In a path, each high byte of such a name is a private character.
+const ESCAPE = 0xf700;
+const ESCAPED = /([\uf780-\uf7ff]+)/;
 
-/** Undefined for an entry that has gone, and for a link that leads nowhere or to itself. */
-function inspectEntry(path: string, mayFollow: (path: string) => boolean): Stats | undefined {
+const decodeName = (name: Buffer): string =>
+  isUtf8(name)
+    ? name.toString()
+    : String.fromCharCode(...Array.from(name, (byte) => (byte < 0x80 ? byte : ESCAPE + byte)));
+
+/** Latin-1 keeps only the low byte of each character. */
+const encodePath = (path: string): Buffer =>
+  Buffer.concat(
+    path.split(ESCAPED).map((part, at) => Buffer.from(part, at % 2 ? 'latin1' : 'utf8')),
+  );
+
+const formatName = (path: string): string =>
+  path
+    .split(ESCAPED)
+    .map((part, at) => (at % 2 ? Buffer.from(part, 'latin1').toString('latin1') : part))
+    .join('');
+
+/** Ends with a separator, so that it begins the paths within it and no others. Only to compare. */
+function resolveLinks(path: string): string {
   try {
-    const own = lstatSync(path);
-    return own.isSymbolicLink() && mayFollow(path) ? statSync(path) : own;
+    return join(realpathSync.native(encodePath(path), 'latin1'), sep);
   } catch {
-    return undefined;
+    return join(encodePath(path).toString('latin1'), sep);
   }
 }
 
-/**
- * A path that `mayFollow` refuses is listed as a file, so that its refusal is reported. Throws
- * NOT_FOUND if the folder itself cannot be read. A subfolder such as lost+found may not.
- */
+const readCode = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? '';
+
+const refuseFile = (error: unknown): ProtocolError =>
+  new ExplainedError(
+    'FILE_FORMAT',
+    explain('errors.inbox.unreadableFile', { code: readCode(error) }),
+  );
+
+const refuseLink = (): ProtocolError =>
+  new ExplainedError('NOT_FOUND', explain('errors.inbox.linkOutside'));
+
+const describeFault = (path: string, fault: ProtocolError): FolderFile => ({
+  path,
+  size: 0,
+  stamp: fault.code,
+  modifiedMs: 0,
+  fault,
+});
+
+/** Undefined for an entry that has gone. */
+function inspectEntry(
+  path: string,
+  mayFollow: (path: string) => boolean,
+): FolderFile | 'folder' | undefined {
+  let isLink = false;
+  try {
+    const own = lstatSync(encodePath(path), { throwIfNoEntry: false });
+    if (own === undefined) return undefined;
+    isLink = own.isSymbolicLink();
+    const stats = isLink ? statSync(encodePath(path)) : own;
+    if (isLink && !mayFollow(path)) return describeFault(path, refuseLink());
+    if (stats.isDirectory()) return 'folder';
+    const { size, ctimeMs, mtimeMs } = stats;
+    if (stats.isFile()) return { path, size, stamp: `${size} ${ctimeMs}`, modifiedMs: mtimeMs };
+    const why = explain('errors.intervals.notRegularFile');
+    return describeFault(path, new ExplainedError('FILE_FORMAT', why));
+  } catch (error) {
+    if (!isLink) return describeFault(path, refuseFile(error));
+    const why = explain('errors.inbox.brokenLink', { code: readCode(error) });
+    return describeFault(path, new ExplainedError('FILE_FORMAT', why));
+  }
+}
+
+/** Throws NOT_FOUND if the folder itself cannot be read, and TOO_LARGE. */
 function listFiles(root: string, mayFollow: (path: string) => boolean): FolderFile[] {
   const [files, folders, seen]: [FolderFile[], string[], Set<string>] = [[], [root], new Set()];
   for (const folder of folders) {
+    // Links may form a loop.
+    if (seen.size === seen.add(resolveLinks(folder)).size) continue;
+    let names: string[] = [];
     try {
-      // Links may form a loop.
-      if (seen.size === seen.add(realpathSync(folder)).size) continue;
-      for (const name of readdirSync(folder).filter((one) => !UNFINISHED.test(one))) {
-        const path = join(folder, name);
-        const stats = inspectEntry(path, mayFollow);
-        if (stats?.isDirectory()) folders.push(path);
-        if (!stats?.isFile() && !stats?.isSymbolicLink()) continue;
-        const { size, ctimeMs, mtimeMs } = stats;
-        files.push({ path, size, stamp: `${size} ${ctimeMs}`, modifiedMs: mtimeMs });
-      }
-    } catch (cause) {
-      const { code = '' } = cause as NodeJS.ErrnoException;
+      names = readdirSync(encodePath(folder), 'buffer').map(decodeName);
+    } catch (error) {
+      const code = readCode(error);
       if (folder === root)
         throw new ExplainedError('NOT_FOUND', explain('errors.inbox.noFolder', { folder, code }));
+      const why = explain('errors.inbox.unreadableFolder', { code });
+      files.push(describeFault(folder, new ExplainedError('FILE_FORMAT', why)));
+    }
+    for (const name of names.filter((one) => !UNFINISHED.test(one))) {
+      const entry = inspectEntry(join(folder, name), mayFollow);
+      if (entry === 'folder') folders.push(join(folder, name));
+      else if (entry !== undefined) files.push(entry);
     }
     checkEntryCount(files.length + folders.length);
   }
   return files;
+}
+
+function loadFile(path: string, maxBytes: number): Uint8Array {
+  let fd: number | undefined;
+  try {
+    // A pipe that has taken the file's place must not block.
+    fd = openSync(encodePath(path), constants.O_RDONLY | constants.O_NONBLOCK);
+    return readBoundedFile(fd, maxBytes);
+  } catch (error) {
+    throw error instanceof ProtocolError ? refuseSize(maxBytes) : refuseFile(error);
+  } finally {
+    if (fd !== undefined) closeSync(fd);
+  }
 }
 
 export const openLocalFolder = (
@@ -70,10 +151,11 @@ export const openLocalFolder = (
   mayFollow: (path: string) => boolean = () => true,
 ): Folder => ({
   maxBytes,
+  formatName,
   list: async () => listFiles(root, mayFollow),
   async load(path) {
-    if (mayFollow(path)) return readBytes(path, maxBytes);
-    throw new ExplainedError('NOT_FOUND', explain('errors.inbox.linkOutside'));
+    if (mayFollow(path)) return loadFile(path, maxBytes);
+    throw refuseLink();
   },
 });
 

@@ -1,12 +1,14 @@
 // A mailbox over IMAP as a source. It is opened read-only, so no mail is even marked as read.
+import { createHash } from 'node:crypto';
 import type { FetchMessageObject, ImapFlow, MailboxObject } from 'imapflow';
 import { z } from 'zod';
-import { ProtocolError } from '../../../core/src/errors.js';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { refuseSize } from './folderFiles.js';
-import { MAX_ATTACHMENTS, MAX_DELIVERY_BYTES, MAX_SENDERS, SERVER_TIMEOUT_MS } from './limits.js';
-import { judgeSender, type MailOrigin, readAuthServer } from './senderCheck.js';
+import { MAX_DELIVERY_BYTES, MAX_SENDERS, SERVER_TIMEOUT_MS } from './limits.js';
+import { listMailFiles } from './mailFiles.js';
+import { surveyProvider } from './providerHeaders.js';
+import { judgeSender, type MailOrigin } from './senderCheck.js';
 import {
   type Access,
   createServerFields,
@@ -32,7 +34,9 @@ export const mailboxSettings = z.strictObject({
     .array(name.regex(/^[^\s@]*@[^\s@]+$/))
     .max(MAX_SENDERS)
     .describe('The allowed addresses, or whole domains as @example.org.'),
-  authServer: name.default('').describe('The name in its Authentication-Results headers.'),
+  authServer: name
+    .default('')
+    .describe('The name in its Authentication-Results headers, or their common domain.'),
   isClosed: z.boolean().default(false).describe('No outsider can deliver to the mailbox.'),
   certificate,
 });
@@ -40,7 +44,14 @@ type Settings = z.output<typeof mailboxSettings>;
 
 /** The mails whose headers are fetched together. */
 const BATCH_MAILS = 200;
-const HEADERS = { uid: true, size: true, headers: ['from', 'authentication-results'] };
+/** The newest mails, which show the connection test how the provider writes its headers. */
+const SURVEYED_MAILS = 20;
+const MAX_SUBJECT_CHARS = 200;
+const HEADERS = {
+  uid: true,
+  size: true,
+  headers: ['from', 'authentication-results', 'received', 'subject', 'date', 'message-id'],
+};
 /** It holds the mailbox's UIDVALIDITY, and the last UID that was delivered under it. */
 const MARK = 'position';
 
@@ -85,32 +96,17 @@ async function* useMailbox<Item>(
 }
 
 /** Headers that cannot be read name nobody. */
-async function readOrigin(mail: FetchMessageObject): Promise<MailOrigin> {
+async function readOrigin(mail: FetchMessageObject): Promise<MailOrigin & { subject: string }> {
   const { default: PostalMime, addressParser } = await import('postal-mime');
-  const { headers } = await PostalMime.parse(mail.headers ?? '').catch(() => ({ headers: [] }));
-  const list = (key: string): string[] =>
-    headers.flatMap((header) => (header.key === key ? header.value : []));
-  const from = list('from').flatMap((value) => addressParser(value, { flatten: true }));
-  return {
-    from: from.map(({ address = '' }) => address),
-    results: list('authentication-results')[0],
-  };
-}
-
-/** Throws FILE_FORMAT, TOO_LARGE. */
-async function listAttachments(source: Uint8Array): Promise<{ name: string; bytes: Uint8Array }[]> {
-  const { default: PostalMime } = await import('postal-mime');
-  const { attachments } = await PostalMime.parse(source).catch(() => {
-    throw new ExplainedError('FILE_FORMAT', explain('errors.inbox.mailDamaged'));
-  });
-  if (attachments.length > MAX_ATTACHMENTS) {
-    const why = explain('errors.inbox.tooManyAttachments', { max: MAX_ATTACHMENTS });
-    throw new ExplainedError('TOO_LARGE', why);
+  try {
+    const { headers, subject = '' } = await PostalMime.parse(mail.headers ?? '');
+    const from = headers
+      .flatMap(({ key, value }) => (key === 'from' ? addressParser(value, { flatten: true }) : []))
+      .map(({ address = '' }) => address);
+    return { from, headers, subject };
+  } catch {
+    return { from: [], headers: [], subject: '' };
   }
-  return attachments.map(({ filename, content }) => ({
-    name: filename?.replace(/^.*[/\\]/s, '') || 'attachment',
-    bytes: new Uint8Array(content as ArrayBuffer),
-  }));
 }
 
 /** The body of a mail that is not trusted is never downloaded. */
@@ -119,20 +115,21 @@ async function readMail(
   mail: FetchMessageObject,
   settings: Settings,
 ): Promise<DeliveredFile[]> {
-  const { sender, distrust, isStranger } = judgeSender(await readOrigin(mail), settings);
-  const whole = { name: sender, sender };
-  if (distrust !== undefined) return [{ ...whole, distrust, isStranger }];
+  const origin = await readOrigin(mail);
+  const { sender, distrust, isStranger } = judgeSender(origin, settings);
+  if (distrust !== undefined) return [{ name: sender, sender, distrust, isStranger }];
+  // The inbox shows only what follows the last slash of a name.
+  const name = origin.subject.replaceAll('/', '∕').slice(0, MAX_SUBJECT_CHARS).trim() || sender;
+  // Its UID would change when the server renumbers its mails.
+  const hash = createHash('sha256').update(mail.headers ?? '');
+  const id = `${hash.digest('base64url')} ${mail.size}`;
   if ((mail.size ?? 0) > MAX_DELIVERY_BYTES)
-    return [{ ...whole, error: refuseSize(MAX_DELIVERY_BYTES) }];
+    return [{ name, sender, id, error: refuseSize(MAX_DELIVERY_BYTES) }];
   const [fetched] = await client.fetchAll(String(mail.uid), { source: true }, { uid: true });
   // Somebody has deleted the mail meanwhile.
   if (fetched?.source === undefined) return [];
-  try {
-    return (await listAttachments(fetched.source)).map((file) => ({ ...file, sender }));
-  } catch (error) {
-    if (error instanceof ProtocolError) return [{ ...whole, error }];
-    throw error;
-  }
+  const files = await listMailFiles({ name, bytes: fetched.source });
+  return files.map((file, index) => ({ ...file, sender, id: `${id} ${index}` }));
 }
 
 /** A server that renumbers its mails changes UIDVALIDITY (RFC 9051, 2.3.1.1), and all are read. */
@@ -160,21 +157,26 @@ async function* deliverMails(
 async function* describeMailbox(
   client: ImapFlow,
   { exists }: MailboxObject,
-  settings: Settings,
+  { settings, access }: { readonly settings: Settings; readonly access: Access },
 ): AsyncIterable<Explanation> {
   yield explain('errors.inbox.mailsFound', { count: exists });
-  const [newest] = exists === 0 ? [] : await client.fetchAll('*', HEADERS);
-  const origin = newest && (await readOrigin(newest));
-  const server = origin && readAuthServer(origin).slice(0, MAX_SETTING_CHARS);
-  if (!settings.isClosed && settings.authServer === '')
-    throw new ExplainedError(
-      'USAGE',
-      server
-        ? explain('errors.inbox.suggestAuthServer', { server })
-        : explain('errors.inbox.noAuthServer'),
-    );
-  if (origin === undefined) return;
-  const { sender, distrust } = judgeSender(origin, settings);
+  const range = `${Math.max(1, exists - SURVEYED_MAILS + 1)}:*`;
+  const mails = exists === 0 ? [] : await client.fetchAll(range, HEADERS);
+  const origins = await Promise.all(mails.sort((a, b) => b.uid - a.uid).map(readOrigin));
+  if (!settings.isClosed) {
+    const { server, flaw } = surveyProvider(origins, settings.authServer);
+    const unsuitable = flaw && explain('errors.inbox.unsuitable', { flaw });
+    const suggestion = server
+      ? explain('errors.inbox.suggestAuthServer', { server: server.slice(0, MAX_SETTING_CHARS) })
+      : explain('errors.inbox.noAuthServer');
+    if (settings.authServer === '') throw new ExplainedError('USAGE', unsuitable ?? suggestion);
+    // A source that is in use must still be able to change its password or its senders.
+    if (unsuitable && flaw === 'appended' && access.readMark(MARK) === undefined)
+      throw new ExplainedError('USAGE', unsuitable);
+    if (unsuitable) yield unsuitable;
+  }
+  if (origins[0] === undefined) return;
+  const { sender, distrust } = judgeSender(origins[0], settings);
   yield distrust ?? explain('errors.inbox.newestTrusted', { sender });
 }
 
@@ -182,7 +184,9 @@ export const MAILBOX: SourceKind<Settings> = {
   describe: (settings) => `${settings.user} (${settings.host})/${settings.mailFolder}`,
   probe: (settings, access) =>
     Array.fromAsync(
-      useMailbox(settings, access, (client, mailbox) => describeMailbox(client, mailbox, settings)),
+      useMailbox(settings, access, (client, mailbox) =>
+        describeMailbox(client, mailbox, { settings, access }),
+      ),
     ),
   deliver: (settings, access) =>
     useMailbox(settings, access, (client, mailbox) =>

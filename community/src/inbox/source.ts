@@ -10,10 +10,14 @@ export type DeliveredFile = {
   readonly name: string;
   /** Of a mail. */
   readonly sender?: string;
+  /** Tells it from other arrivals of that name and content, and is the same if it is read again. */
+  readonly id?: string;
 } & (
   | { readonly bytes: Uint8Array }
-  /** It was not loaded. */
-  | { readonly error: ProtocolError }
+  /** It was not loaded, or only its `start`. */
+  | { readonly error: ProtocolError; readonly start?: Uint8Array }
+  /** It holds nothing to import. */
+  | { readonly unneeded: Explanation }
   /** The mail was not read. A stranger's needs no decision. */
   | { readonly distrust: Explanation; readonly isStranger: boolean }
 );
@@ -22,6 +26,8 @@ export interface Delivery {
   readonly files: readonly DeliveredFile[];
   /** Stored once the files are, so that they are not fetched again. */
   readonly mark: { readonly key: string; readonly value: string };
+  /** It could not be read, which may pass without a change that its mark would show. */
+  readonly needsRetry?: boolean;
 }
 
 export interface Access {

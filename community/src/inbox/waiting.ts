@@ -17,7 +17,7 @@ export interface InboxRow
 }
 
 const MAX_ROWS = 100;
-const RECENT_ROWS = 10;
+const RECENT_ROWS = 25;
 
 /** A file that the operator has imported by hand waits no longer. */
 const IS_WAITING = `state = 'waiting' AND (kind = 'points' OR hash IS NULL OR NOT (
@@ -36,25 +36,49 @@ const createRow = (register: Register, file: InboxFile & { count?: number }): In
   kind: file.kind,
   reason: file.reason === undefined ? undefined : JSON.parse(file.reason),
   hasCopy: hasCopy(register, file),
-  count: file.count ?? 1,
+  count: file.count ?? file.times,
 });
 
 function listGroups(register: Register, where: string): InboxRow[] {
-  const sql = `SELECT *, max(id), count(*) AS count FROM inbox_files WHERE ${where}
+  const sql = `SELECT *, max(id), sum(times) AS count FROM inbox_files WHERE ${where}
     GROUP BY kind, reason ORDER BY id DESC LIMIT ${MAX_ROWS}`;
   return register.all<InboxFile>(sql).map((file) => createRow(register, file));
 }
 
 export const listWaiting = (register: Register): InboxRow[] => listGroups(register, IS_WAITING);
 
-export function readInbox(register: Register) {
-  const recent = `SELECT * FROM inbox_files WHERE +state IN ('imported', 'ignored')
-    AND kind != 'sender' AND name != '' ORDER BY id DESC LIMIT ${RECENT_ROWS}`;
+/** Every file, attachment and mail without one is in exactly one state. */
+function countArrivals(register: Register): Record<InboxFile['state'], number> {
+  const count = (sum: string, where: string, ...values: string[]): number =>
+    register.get<{ n: number }>(`SELECT ${sum} AS n FROM inbox_files WHERE ${where}`, ...values)
+      ?.n ?? 0;
+  // Only the rows of senders stand for several arrivals, so the others are counted in the index.
+  const countState = (state: InboxFile['state']): number =>
+    count('count(*)', 'state = ?', state) +
+    count('sum(times - 1)', "state = ? AND kind = 'sender'", state);
+  const waiting = count('sum(times)', IS_WAITING);
   return {
+    imported: countState('imported') + countState('waiting') - waiting,
+    waiting,
+    ignored: countState('ignored'),
+    dismissed: countState('dismissed'),
+  };
+}
+
+/** `recent` has the settled arrivals with an id below `before`, newest first. */
+export function readInbox(register: Register, before = Number.MAX_SAFE_INTEGER) {
+  const sql = `SELECT * FROM inbox_files WHERE id < ? AND +state != 'dismissed'
+    AND NOT (${IS_WAITING}) AND kind != 'sender' AND name != '' ORDER BY id DESC LIMIT ?`;
+  const settled = register.all<InboxFile>(sql, before, RECENT_ROWS + 1);
+  const settle = (file: InboxFile): InboxFile =>
+    file.state === 'waiting' ? { ...file, state: 'imported', reason: undefined } : file;
+  return {
+    counts: countArrivals(register),
     waiting: listWaiting(register),
     dismissed: listGroups(register, IS_DISMISSED),
     strangers: listGroups(register, "state = 'ignored' AND kind = 'sender'"),
-    recent: register.all<InboxFile>(recent).map((file) => createRow(register, file)),
+    recent: settled.slice(0, RECENT_ROWS).map((file) => createRow(register, settle(file))),
+    hasOlder: settled.length > RECENT_ROWS,
   };
 }
 

@@ -28,7 +28,8 @@ export class FolderWatcher {
     if (answers !== this.#answers) for (const key of this.#incomplete) this.#marks.delete(key);
     this.#answers = answers;
     this.#previous = await folder.list();
-    const unmarked = selectUnmarked(this.#previous, (key) => this.#marks.get(key));
+    const filled = this.#previous.filter(({ size, fault }) => size > 0 || fault);
+    const unmarked = selectUnmarked(filled, (key) => this.#marks.get(key));
     let current = '';
     const importer = new Importer(register, [], { ...options, isWatched: true });
     const intake = new Intake(register, {
@@ -37,9 +38,9 @@ export class FolderWatcher {
       onIncomplete: () => this.#incomplete.add(current),
       chain: undefined,
       onSkipped: (name, error) => importer.record({ name, error, isTable: false }),
-      readMeters(file) {
-        const outcome = importer.attempt(file);
-        importer.record(outcome);
+      readMeters(file, answers) {
+        const outcome = importer.attempt(file, answers);
+        if (!answers?.isPreview) importer.record(outcome);
         return outcome;
       },
     });

@@ -30,6 +30,16 @@ CREATE INDEX inbox_unapproved ON inbox_files (id) WHERE unapprovedImport IS NOT 
 CREATE TABLE inbox_erased (point BLOB PRIMARY KEY, day INTEGER NOT NULL) STRICT;
 `;
 
+const ARRIVAL_SCHEMA = `
+ALTER TABLE inbox_files ADD COLUMN arrival BLOB;
+ALTER TABLE inbox_files ADD COLUMN times INTEGER NOT NULL DEFAULT 1;
+ALTER TABLE inbox_files ADD COLUMN startBytes INTEGER;
+ALTER TABLE inbox_files ADD COLUMN startHash BLOB;
+UPDATE inbox_files SET startBytes = copyBytes, startHash = hash
+  WHERE state = 'waiting' AND copyBytes > 0;
+CREATE INDEX inbox_starts ON inbox_files (startBytes, startHash) WHERE startBytes IS NOT NULL;
+`;
+
 export interface InboxFile {
   readonly id: number;
   /** Identifies the file: its hash, or that of its hash and name if the name states its point. */
@@ -57,13 +67,21 @@ export interface InboxFile {
   readonly triedWith: string;
   /** The bank import that a mailed statement made, until the operator approves it. */
   readonly unapprovedImport: number | undefined;
+  /** Tells the file's first arrival from its repeats. Release 0.10.0 did not record it. */
+  readonly arrival: Uint8Array | undefined;
+  /** The arrivals that the row stands for: mail that is not read has one row for each sender. */
+  readonly times: number;
+  /** The length and SHA-256 of a file that may be only the start of a later one. */
+  readonly startBytes: number | undefined;
+  readonly startHash: Uint8Array | undefined;
 }
 
 /** A copy and a file's name are kept for this many whole months after the one of its arrival. */
 const INBOX_MONTHS = 3;
 
 const FORGET = `UPDATE inbox_files
-  SET name = '', sender = iif(unapprovedImport, sender, ''), reason = NULL, copyBytes = 0`;
+  SET name = '', sender = iif(unapprovedImport, sender, ''), reason = NULL, copyBytes = 0,
+    startBytes = NULL, startHash = NULL`;
 
 /** The number of an erased member's point is not kept as text. */
 export const hashPoint = (id: string): Uint8Array =>
@@ -85,7 +103,7 @@ export function namesErasedPoint(register: Register, text: string): boolean {
 
 export const INBOX_TABLES: RegisterExtension = {
   name: 'inbox',
-  migrations: [FIRST_SCHEMA],
+  migrations: [FIRST_SCHEMA, ARRIVAL_SCHEMA],
   eraseMember(register, member) {
     for (const { id, lastDay = findToday(register) } of listMemberPoints(register, member.id))
       recordErasedPoint(register, id, lastDay);

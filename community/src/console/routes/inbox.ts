@@ -40,17 +40,19 @@ const describeForm = ({ settings }: z.output<typeof form>): string =>
 
 export const inboxRoutes = {
   inbox_get: defineQuery({
-    summary: 'Lists the sources without their passwords, the files that wait, and the newest ones.',
+    summary: 'Lists the sources without their passwords, and what became of the arrivals.',
     scope: 'data',
-    params: noParams,
-    run: ({ register }) => ({
+    params: z.strictObject({
+      before: id.optional().describe('For older rows in `recent`: the `id` of its last one.'),
+    }),
+    run: ({ register }, { before }) => ({
       kinds: listSourceFields(),
       sources: listSources(register).map((source) => ({
         ...source,
         job: nameSource(source.id),
         lacksPassword: lacksPassword(register, source),
       })),
-      ...readInbox(register),
+      ...readInbox(register, before),
     }),
   }),
   inbox_testSource: defineAction({

@@ -91,14 +91,13 @@ export const FileRows = ({
             <bdi>{row.name}</bdi>
           </b>{' '}
           {row.count > 1 && words().andMore({ count: row.count - 1 })}
-          {row.reason ? (
+          {(row.state === 'imported' || (row.state === 'ignored' && row.kind !== 'sender')) && (
+            <Badge tone={row.state === 'imported' ? 'good' : 'open'}>{words()[row.state]}</Badge>
+          )}
+          {row.reason && (
             <p>
               <Explained text={row.reason} />
             </p>
-          ) : (
-            <Badge tone={row.state === 'imported' ? 'good' : 'open'}>
-              {row.state === 'imported' ? words().imported : words().ignored}
-            </Badge>
           )}
           <small class="quiet below">
             {[formatTime(row.receivedMs), row.kind !== 'sender' && row.sender, row.origin]

@@ -89,8 +89,31 @@ function SourceRow(props: { job: Job; source: Source; onEdit: () => void }): JSX
   return <JobRow job={props.job} renderMore={renderMore} />;
 }
 
+interface PagingProps {
+  readonly inbox: ResultOf<'inbox_get'>;
+  readonly before: number | undefined;
+  readonly onTurn: (before: number | undefined) => void;
+}
+
+const Paging = ({ inbox, before, onTurn }: PagingProps): JSX.Element => (
+  <div class="actions">
+    {before !== undefined && (
+      <button type="button" class="soft" data-reads onClick={() => onTurn(undefined)}>
+        {words().newest}
+      </button>
+    )}
+    {inbox.hasOlder && (
+      <button type="button" class="soft" data-reads onClick={() => onTurn(inbox.recent.at(-1)?.id)}>
+        {words().older}
+      </button>
+    )}
+  </div>
+);
+
 export function InboxView(): JSX.Element {
-  const [query, jobs] = [useLiveQuery('inbox_get', {}), useLiveQuery('jobs_list', {}).data?.jobs];
+  const [before, setBefore] = useState<number>();
+  const query = useLiveQuery('inbox_get', { before });
+  const jobs = useLiveQuery('jobs_list', {}).data?.jobs;
   const [sheet, setSheet] = useState<{ kinds: ResultOf<'inbox_get'>['kinds']; source?: Source }>();
   const { data } = query;
   return (
@@ -107,6 +130,7 @@ export function InboxView(): JSX.Element {
           {data.waiting.length === 0 && (
             <p class="intro">{data.sources.length === 0 ? words().intro : words().nothingWaits}</p>
           )}
+          {Object.values(data.counts).some(Boolean) && <p>{words().counts(data.counts)}</p>}
           {data.waiting.length > 0 && (
             <Section title={words().waiting}>
               <FileRows rows={data.waiting} />
@@ -128,6 +152,7 @@ export function InboxView(): JSX.Element {
               <details key={list} class="section" open={list !== 'dismissed'}>
                 <summary>{words()[list]}</summary>
                 <FileRows rows={data[list]} sources={data.sources} />
+                {list === 'recent' && <Paging inbox={data} before={before} onTurn={setBefore} />}
               </details>
             ))}
         </>
