@@ -273,7 +273,8 @@ test('overlapping Swiss files arrive despite a kill and a changed password', { s
   await saveFtps(2);
   await fetchAll(FTPS);
   assertEachImportedOnce();
-  assert.equal(countRows("inbox_files WHERE state = 'ignored'"), 22);
+  assert.equal(countRows("inbox_files WHERE state = 'ignored' AND reason IS NULL"), 22);
+  assert.equal(countRows("inbox_files WHERE reason LIKE '%inbox.repeated%'"), 3);
   assert.deepEqual((await site.call('inbox_get', {})).waiting, []);
 });
 
