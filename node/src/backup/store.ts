@@ -94,7 +94,10 @@ export function linkStoreFile(
   assert(!('path' in from), "a store's files are open");
   const target = locate(basename(name), 'size' in from ? from.size : from.length);
   try {
-    if ('size' in from) return linkSync(join(dataDir, 'store', basename(name)), target);
+    if ('size' in from) {
+      linkSync(join(dataDir, 'store', basename(name)), target);
+      return;
+    }
   } catch {
     // A compaction may just have deleted the file, but it is still open.
   }
