@@ -119,6 +119,7 @@ test('refusals that are about addresses fail their letters, and pause nothing', 
   const cases = [
     [[1, 2, 3], refuse(550, '5.1.1 Rejected'), 'failed,failed,failed,failed'],
     [[2, 3], refuse(550, 'No such user here'), 'mailed,mailed,failed,failed'],
+    [[2, 3], refuse(550, 'Action not taken: mailbox unavailable'), 'mailed,mailed,failed,failed'],
     [[1, 2], unexplained, 'failed,failed,failed,mailed'],
     [[3], unexplained, 'mailed,mailed,mailed,failed'],
   ] as const;

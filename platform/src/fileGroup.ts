@@ -33,14 +33,14 @@ export function inspectGroup(folder: string, wanted: readonly string[]): FileGro
   return { folder, hashes, stamp: stamp.digest('hex') };
 }
 
-export const nameFile = (bytes: Uint8Array): string =>
+export const hashContent = (bytes: Uint8Array): string =>
   createHash('sha256').update(bytes).digest('hex');
 
 /** Undefined if the file is missing or unreadable, or no longer has its hash. */
 export function findSoundFile(folder: string, hash: string): Buffer | undefined {
   try {
     const bytes = readBoundedFile(join(folder, hash));
-    return nameFile(bytes) === hash ? bytes : undefined;
+    return hashContent(bytes) === hash ? bytes : undefined;
   } catch (error) {
     if (['ENOENT', 'EIO'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
     throw error;

@@ -24,7 +24,7 @@ import { restoreCommunity } from '../../launcher/src/setup/restore.js';
 import { inspectStore } from '../../node/src/backup/checkStore.js';
 import { loadOptions } from '../../node/src/config.js';
 import { readOwnGenesis } from '../../node/src/process/genesisFile.js';
-import { nameFile } from '../../platform/src/fileGroup.js';
+import { hashContent } from '../../platform/src/fileGroup.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { listRuns } from '../seed.js';
 import { flipBit, RottenSite } from './rottenSite.js';
@@ -68,7 +68,7 @@ function readLastingRows(dir: string): string {
   const rows = tables.map((table) => register.all(`SELECT * FROM ${table}`));
   register.close();
   const text = JSON.stringify(rows, (_, value) => (typeof value === 'bigint' ? `${value}` : value));
-  return nameFile(Buffer.from(text));
+  return hashContent(Buffer.from(text));
 }
 
 const listInvoices = (register: Register): string[] =>
@@ -77,7 +77,7 @@ const listInvoices = (register: Register): string[] =>
 const readFiles = (dir: string): string[] => {
   const sources = rotten.listFiles().filter((path) => path.includes('/register/sources/'));
   const names = [...NODE_FILES, ...sources.map((path) => path.replace('community/', ''))];
-  return names.map((name) => nameFile(readFileSync(join(dir, name))));
+  return names.map((name) => hashContent(readFileSync(join(dir, name))));
 };
 
 async function readTip() {

@@ -20,12 +20,12 @@ import { updateCopy } from '../../community/src/recovery/update.js';
 import { listMembers } from '../../community/src/register/members.js';
 import { storeSourceFile } from '../../community/src/register/sources.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
-import { inspectStore } from '../../node/src/backup/checkStore.js';
+import { inspectStore, inspectStoreFiles } from '../../node/src/backup/checkStore.js';
 import { listSegments } from '../../node/src/backup/logFile.js';
-import { writePack } from '../../node/src/backup/pack.js';
+import { type PackedFile, writePack } from '../../node/src/backup/pack.js';
 import { listChains, listStoreCopies } from '../../node/src/backup/repository.js';
 import { restoreBackup } from '../../node/src/backup/restore.js';
-import { gatherNodeFiles } from '../../node/src/backup/save.js';
+import { gatherNodeFiles, saveBackup } from '../../node/src/backup/save.js';
 import { findState } from '../../node/src/backup/state.js';
 import { useStoreFiles } from '../../node/src/backup/store.js';
 import { loadOptions } from '../../node/src/config.js';
@@ -37,7 +37,7 @@ import { openLevel } from '../../node/src/store/level.js';
 import { withStore } from '../../node/src/store/stopped.js';
 import { listBackupFindings } from '../../operator/src/doctor/backups.js';
 import { PROGRAM } from '../../operator/src/installation.js';
-import { nameFile } from '../../platform/src/fileGroup.js';
+import { hashContent } from '../../platform/src/fileGroup.js';
 import { until } from '../support/until.js';
 import { APRIL, flipBit, RottenSite } from './rottenSite.js';
 
@@ -48,7 +48,7 @@ const { config, dataDir, dir, root } = rotten;
 const genesis = readOwnGenesis(loadOptions(config));
 const store = join(dataDir, 'store');
 const database = join(dir, 'register', 'register.db');
-const april = join(dir, 'register', 'sources', nameFile(Buffer.from(APRIL)));
+const april = join(dir, 'register', 'sources', hashContent(Buffer.from(APRIL)));
 
 const backUpNow = () => rotten.site.call('backups_create', {});
 const readHeight = async () => BigInt((await rotten.readStatus()).height.final);
@@ -207,7 +207,7 @@ test('a damaged imported file is repaired before its group is stored, and daily'
   register.transact(() => {
     for (let i = 0; i < 512; i++) {
       const bytes = Buffer.from(`file ${i}`);
-      const hash = Buffer.from(nameFile(bytes), 'hex');
+      const hash = Buffer.from(hashContent(bytes), 'hex');
       const sql = `INSERT INTO sources (hash, salt, name, format, options, importedMs, isStored)
         VALUES (?, x'', 'a.csv', 'csv', '{}', 1, 1)`;
       register.run(sql, hash);
@@ -228,7 +228,7 @@ test('one that no backup has is reported, also after a restore, until it is impo
   await rotten.start();
   const text = APRIL.replace('0,110', '0,111');
   await rotten.importFile('corrected.csv', text);
-  const copy = join(dir, 'register', 'sources', nameFile(Buffer.from(text)));
+  const copy = join(dir, 'register', 'sources', hashContent(Buffer.from(text)));
   flipBit(copy, 5000);
   await backUpNow();
   assert.match(readReport(), /no backup has a sound one: \S*corrected\.csv\./);
@@ -365,6 +365,27 @@ test('after damage has made LevelDB abort a start, the next start rebuilds the s
   assert.equal(spawnSync(process.execPath, args, { timeout: 60_000 }).signal, 'SIGABRT');
   await rotten.start();
   assert.match(readReport(), /have been repaired/);
+});
+
+test('a check writes to no table that a compaction has just made', async () => {
+  const numbers = readdirSync(store).map((name) => Number(/\d+/.exec(name)?.[0] ?? 0));
+  const sound = readFileSync(listInStore(/\.ldb$/)[0] ?? '');
+  // The manifest does not name them yet, so the check's own LevelDB will take their numbers.
+  const outputs = [1, 2, 3, 4].map((i) =>
+    join(store, `${`${Math.max(...numbers) + i}`.padStart(6, '0')}.ldb`),
+  );
+  for (const path of outputs) writeFileSync(path, sound);
+  const check = (files: readonly PackedFile[]) => inspectStoreFiles(dataDir, files, { genesis });
+  assert.equal(await useStoreFiles(dataDir, check), undefined);
+  for (const path of outputs) assert.ok(readFileSync(path).equals(sound), path);
+});
+
+test('with a damaged old record, a whole backup is written, but replaces no file', async () => {
+  await spoilRecord(rangeOf(SPACE.index).from);
+  const save = () => saveBackup(join(root, 'whole.backup'), { config, hasBlocks: true });
+  await save();
+  assert.match(askDoctor(), /are damaged/);
+  await assert.rejects(save(), { code: 'STORE_DAMAGED' });
 });
 
 test('a start finishes a rebuild that was cut off between its two renames', async () => {

@@ -5,7 +5,8 @@ import { join, relative } from 'node:path';
 import { gunzipSync, inflateSync } from 'node:zlib';
 import { DatabaseSync } from '@photostructure/sqlite';
 import { snappyUncompress } from 'hyparquet';
-import { findChunk, findManifest, hashChunk } from '../../node/src/backup/manifest.js';
+import { findChunk, findManifest } from '../../node/src/backup/manifest.js';
+import { hashContent } from '../../platform/src/fileGroup.js';
 import { unseal } from '../../node/src/store/envelope.js';
 import { openBundle } from '../../node/src/store/formats.js';
 import { SPACE } from '../../node/src/store/keys.js';
@@ -146,7 +147,7 @@ export function searchFiles(root: string, needles: Record<string, readonly Buffe
   const [files, found, seen] = [readAllFiles(root), new Set<string>(), new Set<string>()];
   for (const [path, bytes] of files) {
     const log = files.get(`${path}-wal`);
-    const id = `${path.includes('/backups/')} ${hashChunk(bytes)} ${log && hashChunk(log)}`;
+    const id = `${path.includes('/backups/')} ${hashContent(bytes)} ${log && hashContent(log)}`;
     if (path.endsWith('-wal') || seen.size === seen.add(id).size) continue;
     const parts = new Map<string, Uint8Array[]>();
     for (const [where, piece] of unpackFile(path.replace(/@\d+$/, ''), bytes, log))

@@ -2,6 +2,8 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { present } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
+import { noteProblem } from '../../../node/src/backup/state.js';
+import { loadOptions } from '../../../node/src/config.js';
 import { hasRegister, useRegister } from '../office/openRegister.js';
 import { isRegisterDamage } from '../register/checksums.js';
 import type { Register } from '../register/database.js';
@@ -38,6 +40,11 @@ port.on('message', async (what: SaveWish['what'] | null) => {
     // Opening the register reads the list of erasures, before the save could repair it.
     if (error.code === 'FILE_FORMAT') mendNodeFiles(dir);
     const isRegister = isRegisterDamage(error);
-    send({ kind: 'failed', code: error.code, message: error.message, isRegister });
+    if (isRegister) noteProblem(loadOptions(config).dataDir, { kind: 'registerDamaged' });
+    send({
+      kind: 'failed',
+      code: isRegister ? 'BACKUP_FAILING' : error.code,
+      message: error.message,
+    });
   }
 });

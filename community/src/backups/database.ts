@@ -5,7 +5,8 @@ import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 
 import { relative } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import type { Chunks } from '../../../node/src/backup/chunks.js';
-import { hashChunk, type StoredFile } from '../../../node/src/backup/manifest.js';
+import { type StoredFile } from '../../../node/src/backup/manifest.js';
+import { hashContent } from '../../../platform/src/fileGroup.js';
 import { refuseDamaged } from '../register/checksums.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { REGISTER_BUSY_MS } from '../register/limits.js';
@@ -83,7 +84,7 @@ function beginsWith({ dir }: Register, { size, chunks }: StoredFile): boolean {
   try {
     return chunks.every((hash, i) => {
       const at = i * CHUNK_BYTES;
-      return hashChunk(readAt(descriptor, at, Math.min(CHUNK_BYTES, size - at))) === hash;
+      return hashContent(readAt(descriptor, at, Math.min(CHUNK_BYTES, size - at))) === hash;
     });
   } finally {
     closeSync(descriptor);

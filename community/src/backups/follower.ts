@@ -6,13 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { listDamage } from '../../../node/src/backup/damage.js';
-import {
-  type BackupProblem,
-  findState,
-  needsRetry,
-  noteProblem,
-  writeState,
-} from '../../../node/src/backup/state.js';
+import { findState, needsRetry, noteProblem, writeState } from '../../../node/src/backup/state.js';
 import { findOptionsFile, loadOptions, type NodeOptions } from '../../../node/src/config.js';
 import { explainDamage } from '../../../operator/src/doctor/damage.js';
 import { isFollowed, isRestoreUnfinished, updateClaim } from './claim.js';
@@ -171,10 +165,7 @@ export class BackupFollower {
     this.#failure = report.kind === 'failed' ? report.code : '';
     // The node logs what is wrong with the disk, and a busy register is tried again.
     if (report.kind === 'failed' && !['BACKUP_FAILING', 'NOT_READY'].includes(report.code)) {
-      const problem: BackupProblem = report.isRegister
-        ? { kind: 'registerDamaged' }
-        : { kind: 'unwritable', cause: report.code };
-      noteProblem(this.#dataDir, problem);
+      noteProblem(this.#dataDir, { kind: 'unwritable', cause: report.code });
       if (report.code !== before)
         this.#log?.warn({ code: report.code, error: report.message }, 'the backup failed');
     }

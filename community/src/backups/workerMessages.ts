@@ -10,10 +10,4 @@ export const CHECKING = 'checking the stored data';
 
 export type WorkerReport =
   | { readonly kind: 'progress' | 'checking' | 'saved' }
-  | {
-      readonly kind: 'failed';
-      readonly code: string;
-      readonly message: string;
-      /** The register is too damaged to open. */
-      readonly isRegister?: boolean;
-    };
+  | { readonly kind: 'failed'; readonly code: string; readonly message: string };

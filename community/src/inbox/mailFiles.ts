@@ -8,6 +8,14 @@ import { type Explanation, explain } from '../../../messages/src/explanation.js'
 import { MAX_ATTACHMENTS, MAX_DELIVERY_BYTES, MAX_MAIL_DEPTH } from './limits.js';
 import type { DeliveredFile } from './source.js';
 
+const BOUNCE_HEADERS = new Map([
+  ['content-type', /^multipart\/report/i],
+  ['return-path', /^<\s*>$/],
+  ['auto-submitted', /^auto-replied/i],
+  ['from', /\b(mailer-daemon|postmaster)@/i],
+]);
+const REPORT_PART = /^(message\/.*-(status|notification)|text\/rfc822-headers)$/;
+
 /** The type of an envelope (RFC 5652) follows its tag and length: 2 is signed, and 3 encrypted. */
 const ENVELOPE = /^30(..){1,5}06092a864886f70d0107(0[23])|^30(..){1,5}060b2a864886f70d0109100117/;
 /** The decoder may add a line break to a part that breaks off, or garble its last bytes. */
@@ -92,6 +100,13 @@ function breaksOff(bytes: Uint8Array, type: string, last: Uint8Array): boolean {
   return at >= 0 && !/^(--|\s*$)/.test(rest);
 }
 
+/**
+ * Whether a server has answered a mail by itself (RFC 3834, 6522). Anybody can make an allowed
+ * domain return a mail, so what it encloses is not that domain's word.
+ */
+const isBounce = (headers: readonly { key: string; value: string }[]): boolean =>
+  headers.some(({ key, value }) => BOUNCE_HEADERS.get(key)?.test(value));
+
 /** Adds to `files`. Throws FILE_FORMAT, TOO_LARGE. */
 async function collectFiles(files: DeliveredFile[], mail: Uint8Array, depth: number) {
   if (depth > MAX_MAIL_DEPTH)
@@ -102,7 +117,9 @@ async function collectFiles(files: DeliveredFile[], mail: Uint8Array, depth: num
     const [name, bytes] = [nameFile(attachment), new Uint8Array(attachment.content as ArrayBuffer)];
     const signed = isSigned(bytes) ? await openEnvelope(bytes) : undefined;
     const isMail = /^message\/(rfc822|global)$/.test(attachment.mimeType) || /\.eml$/i.test(name);
-    if (attachment === attachments.at(-1) && breaksOff(mail, type, bytes)) {
+    if ((isMail || REPORT_PART.test(attachment.mimeType)) && isBounce(headers))
+      files.push({ name, unneeded: explain('errors.inbox.bounce') });
+    else if (attachment === attachments.at(-1) && breaksOff(mail, type, bytes)) {
       const error = new ExplainedError('FILE_FORMAT', explain('errors.inbox.mailCut'));
       files.push({ name, error, start: bytes.subarray(0, -TAIL_BYTES) });
     } else if (signed && /\..+\.p7m$/i.test(name))

@@ -71,7 +71,8 @@ const BAD_SENDER = /\b[45]\.1\.[78]\b|\bsender (address rejected|verify failed)/
 /** A wrong, moved, disabled or full mailbox, and a domain that takes no mail (RFC 7505). */
 const BAD_MAILBOX_STATUS = /^5\.(1\.([1-46]|10)|2\.[12])$/;
 /** For servers that give no such status. */
-const BAD_MAILBOX = /no such (user|mailbox)|user unknown|unknown user|unroute?able address/i;
+const BAD_MAILBOX =
+  /no such (user|mailbox)|user unknown|unknown user|unroute?able address|mailbox unavailable/i;
 
 const toOneLine = (text: string): string => text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim();
 

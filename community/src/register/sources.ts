@@ -3,7 +3,7 @@
 // extract takes the place of the copy (extracts.ts).
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type FileGroup, inspectGroup, nameFile } from '../../../platform/src/fileGroup.js';
+import { type FileGroup, inspectGroup, hashContent } from '../../../platform/src/fileGroup.js';
 import { makeDirectory, syncDirectory } from '../../../platform/src/directory.js';
 import type { Mapping } from '../../../formats/src/portal/mapping.js';
 import type { DataOptions } from '../../../formats/src/portal/options.js';
@@ -163,7 +163,7 @@ export function storeSourceFile(register: Register, hash: Uint8Array, bytes: Uin
 
 /** Writes a copy again, unless the register keeps no file with these bytes. Returns its name. */
 export function repairSourceFile(register: Register, bytes: Uint8Array): string | undefined {
-  const name = nameFile(bytes);
+  const name = hashContent(bytes);
   const hash = Buffer.from(name, 'hex');
   // The transaction keeps an erasure from dropping the file in between.
   return register.transact(() => {

@@ -6,6 +6,9 @@ import type { Row } from './table.js';
 const DECIMALS = /[.,]\d+(?=\D*$)/;
 const DATE_FORM = /^0+[-./]0+[-./]0+/;
 
+/** A few numbers with one decimal are as likely to be typed by hand as to show a fixed format. */
+const MIN_ROWS_OF_TENTHS = 10;
+
 const maskDigits = (cell = ''): string => cell.replace(/\d/g, '0');
 const findDecimals = (cell = ''): string => maskDigits(DECIMALS.exec(cell)?.[0]);
 
@@ -37,6 +40,8 @@ export function lacksDigits(last: Row, others: readonly Row[]): boolean {
   if (own === '' || first === undefined) return false;
   if (DATE_FORM.test(first)) return forms.every((form) => form !== own && form.startsWith(own));
   const decimals = findDecimals(first);
-  const isFixed = decimals !== '' && forms.every((form) => findDecimals(form) === decimals);
+  const isEvident = decimals.length > '.0'.length || forms.length >= MIN_ROWS_OF_TENTHS;
+  const isFixed =
+    decimals !== '' && isEvident && forms.every((form) => findDecimals(form) === decimals);
   return isFixed && !findDecimals(own).startsWith(decimals);
 }

@@ -29,11 +29,16 @@ export const isStoreDamage = (error: unknown): error is ProtocolError =>
 export const describeDamage = (error: ProtocolError): string =>
   (isStoreDamage(error.cause) ? error.cause : error).message;
 
-/** Makes `to` a data directory with these files of a store. */
+/**
+ * Makes `to` a data directory with these files of a store. LevelDB reads tables under their older
+ * ending too, but writes none. Otherwise it would write through the link to a table that the
+ * manifest does not name yet.
+ */
 function linkFiles(dataDir: string, files: readonly PackedFile[], to: string): void {
+  const locate = (name: string): string => join(to, STORE_DIR, name.replace(/\.ldb$/, '.sst'));
   rmSync(to, { recursive: true, force: true });
   makeDirectory(join(to, STORE_DIR));
-  for (const file of files) linkStoreFile(dataDir, file, (name) => join(to, STORE_DIR, name));
+  for (const file of files) linkStoreFile(dataDir, file, locate);
 }
 
 /** Makes a store in `to` in which reading a damaged part of these tables gives an error. */
@@ -93,7 +98,8 @@ export async function inspectStoreFiles(
   const scratch = join(dataDir, STORE_DIR, 'check');
   try {
     linkFiles(dataDir, files, scratch);
-    return (await inspectStore(scratch, check))?.replaceAll(scratch, dataDir);
+    const damage = await inspectStore(scratch, check);
+    return damage?.replaceAll(scratch, dataDir).replaceAll('.sst', '.ldb');
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }

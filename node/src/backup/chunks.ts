@@ -4,15 +4,8 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { makeDirectory } from '../../../platform/src/directory.js';
 import { type BackupKey, encrypt } from './encryption.js';
-import { type FileGroup, joinGroup } from '../../../platform/src/fileGroup.js';
-import {
-  CHUNKS,
-  findChunk,
-  formatStamp,
-  hashChunk,
-  locateChunk,
-  type StoredFile,
-} from './manifest.js';
+import { type FileGroup, hashContent, joinGroup } from '../../../platform/src/fileGroup.js';
+import { CHUNKS, findChunk, formatStamp, locateChunk, type StoredFile } from './manifest.js';
 import type { PackedFile } from './pack.js';
 import { inheritOwner, PART, replaceShared } from './replaceShared.js';
 import { splitBytes, splitFile } from './split.js';
@@ -83,7 +76,7 @@ export class Chunks {
     const chunks: string[] = [];
     let size = 0;
     for (const bytes of content) {
-      const hash = hashChunk(bytes);
+      const hash = hashContent(bytes);
       if (!this.#known.has(hash)) this.#write(hash, gzipSync(bytes, { level: 1 }));
       chunks.push(hash);
       size += bytes.length;

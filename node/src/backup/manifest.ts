@@ -1,6 +1,5 @@
 // A manifest lists files by their chunks. Manifests and chunks are gzip files, and a chunk is named
 // for the SHA-256 of its content. Only chunks are encrypted.
-import { createHash } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { join, posix } from 'node:path';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
@@ -8,7 +7,7 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { type BackupKey, decrypt } from './encryption.js';
-import { GROUP, separateGroup } from '../../../platform/src/fileGroup.js';
+import { GROUP, hashContent, separateGroup } from '../../../platform/src/fileGroup.js';
 import type { TakeFile } from './pack.js';
 import { replaceShared } from './replaceShared.js';
 import { MAX_CHUNK_BYTES } from './split.js';
@@ -44,9 +43,6 @@ export interface Unlocked {
 export const formatStamp = ({ size, mtimeMs }: Pick<Stats, 'size' | 'mtimeMs'>): string =>
   `${size} ${mtimeMs}`;
 
-export const hashChunk = (bytes: Uint8Array): string =>
-  createHash('sha256').update(bytes).digest('hex');
-
 export const locateChunk = (repository: string, hash: string): string =>
   join(repository, CHUNKS, hash.charAt(0), hash);
 
@@ -77,7 +73,7 @@ export const writeManifest = (path: string, content: Manifest): void =>
 
 export function findChunk({ repository, key }: Unlocked, hash: string): Buffer | undefined {
   const bytes = findUnpacked(locateChunk(repository, hash), MAX_CHUNK_BYTES, key);
-  return bytes !== undefined && hashChunk(bytes) === hash ? bytes : undefined;
+  return bytes !== undefined && hashContent(bytes) === hash ? bytes : undefined;
 }
 
 async function* toAsync(parts: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import type { DamageFound } from './damage.js';
-import { findChunk, formatStamp, hashChunk, type StoredFile, type Unlocked } from './manifest.js';
+import { findChunk, formatStamp, type StoredFile, type Unlocked } from './manifest.js';
+import { hashContent } from '../../../platform/src/fileGroup.js';
 import type { PackedFile } from './pack.js';
 import { splitFile } from './split.js';
 
@@ -28,7 +29,7 @@ export const stampFiles = (dir: string, files: readonly PackedFile[]): PackedFil
 /** Whether an open file begins with the stored content. A bad sector counts as a difference. */
 export function hasContent(descriptor: number, { size, chunks }: StoredFile): boolean {
   try {
-    return isDeepStrictEqual(Array.from(splitFile(descriptor, size), hashChunk), chunks);
+    return isDeepStrictEqual(Array.from(splitFile(descriptor, size), hashContent), chunks);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EIO') return false;
     throw error;

@@ -54,7 +54,7 @@ const padding = (size: number): Uint8Array => new Uint8Array((BLOCK - (size % BL
 
 const CHUNK_BYTES = 1 << 18;
 
-function* readChunks({ descriptor, size }: OpenFile): Generator<Uint8Array> {
+export function* readChunks({ descriptor, size }: OpenFile): Generator<Uint8Array> {
   for (let at = 0; at < size;) {
     const chunk = Buffer.alloc(Math.min(CHUNK_BYTES, size - at));
     const count = readSync(descriptor, chunk, 0, chunk.length, at);

@@ -54,14 +54,20 @@ export function gatherNodeFiles(config: string, password: string | undefined): P
   ];
 }
 
-/** The new file may replace the last sound one. Throws STORE_DAMAGED. */
-async function checkBlocks(config: string, blocks: readonly PackedFile[]): Promise<void> {
+/** A damaged store is saved only if a node can run on it, and never over an older file. */
+async function checkBlocks(
+  file: string,
+  config: string,
+  blocks: readonly PackedFile[],
+): Promise<void> {
   const options = loadOptions(config);
   const { inspectStoreFiles } = await import('./checkStore.js');
   const genesis = readOwnGenesis(options);
   const damage = await inspectStoreFiles(options.dataDir, blocks, { genesis });
   if (damage === undefined) return;
   recordDamage(options.dataDir, 'store', { remaining: [damage] });
+  const brief = { genesis, isBrief: true };
+  if (!existsSync(file) && !(await inspectStoreFiles(options.dataDir, blocks, brief))) return;
   throw withWayOut(new ProtocolError('STORE_DAMAGED', damage), options.dataDir, {
     hasBackup: true,
   });
@@ -84,7 +90,7 @@ export async function saveBackup(
     ...(snapshot === undefined ? [] : [{ name: SNAPSHOT, from: { path: snapshot } }]),
   ];
   const save = async (blocks: readonly PackedFile[]): Promise<readonly string[]> => {
-    if (blocks.length > 0) await checkBlocks(config, blocks);
+    if (blocks.length > 0) await checkBlocks(file, config, blocks);
     const all = [...files, ...blocks];
     await writePack(file, all, (archive) => encryptFile(archive, dataDir));
     return all.map(({ name }) => name);

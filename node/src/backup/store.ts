@@ -15,9 +15,8 @@ import { basename, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { assert } from '../../../core/src/assert.js';
 import { ProtocolError } from '../../../core/src/errors.js';
-import { readBoundedFile } from '../../../platform/src/textFile.js';
 import { STORE } from './files.js';
-import type { PackedFile } from './pack.js';
+import { type PackedFile, readChunks } from './pack.js';
 
 const MAX_TRIES = 50;
 const AGAIN_MS = 100;
@@ -33,7 +32,7 @@ function openFiles(folder: string, descriptors: number[]): readonly PackedFile[]
   try {
     const manifest = readManifest(folder);
     // Opening LOCK would release the lock of a node in this process.
-    const names = readdirSync(folder).filter((name) => /^\d+\.(ldb|log)$/.test(name));
+    const names = readdirSync(folder).filter((name) => /^\d+\.(ldb|sst|log)$/.test(name));
     // Newest first: once a log has begun, the one before it is complete.
     names.sort((a, b) => Number.parseInt(b, 10) - Number.parseInt(a, 10));
     const files = names.map((name): PackedFile => {
@@ -101,5 +100,7 @@ export function linkStoreFile(
   } catch {
     // A compaction may just have deleted the file, but it is still open.
   }
-  writeFileSync(target, 'size' in from ? readBoundedFile(from.descriptor) : from, { flush: true });
+  writeFileSync(target, 'size' in from ? Buffer.concat([...readChunks(from)]) : from, {
+    flush: true,
+  });
 }

@@ -88,7 +88,7 @@ export async function listDamagedTables(
 ): Promise<string[]> {
   const damaged: string[] = [];
   for (const name of await readdir(folder).catch(() => [])) {
-    if (!name.endsWith('.ldb')) continue;
+    if (!/\.(ldb|sst)$/.test(name)) continue;
     const isDamaged = await readFile(join(folder, name)).then(
       (table) => listDamagedBlocks(table).length > 0,
       // A compaction may have deleted it, and opening the store reports a lack of permission.
