@@ -10,7 +10,7 @@ import { exportMemberList } from '../../community/src/office/exportList.js';
 import { eraseMember } from '../../community/src/office/erase.js';
 import { importList, previewList } from '../../community/src/office/listUploads.js';
 import { describeLastList, withdrawList } from '../../community/src/office/memberLists.js';
-import { recogniseFile } from '../../community/src/importing/fileKind.js';
+import { recogniseBytes, recogniseFile } from '../../community/src/importing/fileKind.js';
 import { importData } from '../../community/src/importing/importData.js';
 import {
   findMemberByNumber,
@@ -205,4 +205,9 @@ test('the sample of each profile is taken for its own kind of file', () => {
     ),
   );
   assert.deepEqual(mistaken, []);
+});
+
+test("one day's payments with an IBAN and an amount are taken for a bank's export", () => {
+  const text = 'Date;Name;IBAN;Text;Amount\n09.01.2027;A;AT611904300234573201;RF18;1,20\n';
+  assert.equal(recogniseBytes('export.csv', Buffer.from(text)), 'bank');
 });

@@ -38,6 +38,11 @@ import { withStore } from '../../node/src/store/stopped.js';
 import { listBackupFindings } from '../../operator/src/doctor/backups.js';
 import { PROGRAM } from '../../operator/src/installation.js';
 import { hashContent } from '../../platform/src/fileGroup.js';
+import { formatLocalUrl } from '../../community/src/office/open.js';
+import { TestConsole } from '../../community/test/console.js';
+import { examine } from '../../operator/src/doctor/examine.js';
+import { readRealMs } from '../support/followClock.js';
+import { setClock } from './site.js';
 import { until } from '../support/until.js';
 import { APRIL, flipBit, RottenSite } from './rottenSite.js';
 
@@ -260,6 +265,8 @@ test('a damaged row reaches neither the backup nor the neighbours', async () => 
   await assert.rejects(backUpNow(), { code: 'BACKUP_FAILING', message: /register is damaged/ });
   const copy = useRegister(dir, (register) => updateCopy(register, openCopyFiles(dataDir), {}));
   await assert.rejects(copy, { message: /checksum of members/ });
+  const change = rotten.site.call('members_save', { details: { name: 'Later' } });
+  await assert.rejects(change, { code: 'BACKUP_FAILING', message: /would be lost/ });
   await rotten.restore();
   assert.equal(listMembers(rotten.site.register)[6]?.address, 'Side Road 7a');
 });
@@ -386,6 +393,21 @@ test('with a damaged old record, a whole backup is written, but replaces no file
   await save();
   assert.match(askDoctor(), /are damaged/);
   await assert.rejects(save(), { code: 'STORE_DAMAGED' });
+});
+
+test('doctor names a file that rots during a stop, and a start repairs it', async (t) => {
+  const path = join(dir, 'genesis.json');
+  const sound = readFileSync(path);
+  flipBit(path, sound.indexOf('"Test"') + 2);
+  const { findings } = await examine({ config, tell() {} });
+  assert.match(findings[0]?.what ?? '', /genesis\.json was damaged/);
+  const site = new TestConsole(dir, formatLocalUrl(loadOptions(config)));
+  t.after(() => site.halt());
+  // That process has the real date.
+  setClock(readRealMs());
+  await site.start();
+  assert.deepEqual(readFileSync(path), sound);
+  await until('the log', () => site.log.includes('stored data were damaged'));
 });
 
 test('a start finishes a rebuild that was cut off between its two renames', async () => {

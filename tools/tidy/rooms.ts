@@ -152,7 +152,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^operator\/src\/doctor\//,
-      only: /^node\/src\/(roles|backup\/(damage|state)|clockGuard\/(problem|\w+Time))\.ts$/,
+      only: /^node\/src\/(roles|backup\/(damage|mend|state)|clockGuard\/(problem|\w+Time))\.ts$/,
     },
   ],
   community: [
@@ -182,7 +182,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^community\/src\/register\//,
-      only: /^node\/src\/(backup\/damage|process\/owner|clockGuard\/trustedTime)\.ts$/,
+      only: /^node\/src\/(backup\/(damage|state)|process\/owner|clockGuard\/trustedTime)\.ts$/,
     },
   ],
   launcher: [

@@ -1,6 +1,6 @@
 // `busbar start`: runs one node from its option file until a signal.
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { holdYoungGeneration } from '../../../node/src/process/heap.js';
@@ -55,6 +55,8 @@ export function register(program: Command): void {
       const config = findConfigFiles(options);
       holdYoungGeneration();
       // The other commands start in a fraction of the time without the node.
+      const { mendNodeFiles } = await import('../../../community/src/backups/nodeFiles.js');
+      for (const file of config) mendNodeFiles(dirname(file));
       const { restartWithLargeHeap } = await import('../../../node/src/process/largeCommunity.js');
       restartWithLargeHeap(config);
       const cheat = process.env.BUSBAR_DEMO_CHEAT;

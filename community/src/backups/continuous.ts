@@ -39,7 +39,7 @@ import { isDateTrusted } from '../register/trustedDate.js';
 import { isRestoreUnfinished, locateRepository, updateClaim } from './claim.js';
 import { shortenLog, storeDatabase } from './database.js';
 import { checkImported, storeImported } from './importedFiles.js';
-import { mendNodeFiles } from './nodeFiles.js';
+import { mendNodeFiles, selectSmallFiles } from './nodeFiles.js';
 import { holdLock, listFilesBeside, recordBackup } from './register.js';
 import {
   type Backup,
@@ -83,6 +83,11 @@ interface Session {
   readonly saving: Saving;
 }
 
+interface Saved {
+  readonly manifest: Manifest;
+  readonly isBrief?: boolean;
+}
+
 const describeImports = ({ office, options, saving }: Session) => ({
   dataDir: options.dataDir,
   backups: [saving.from],
@@ -112,15 +117,15 @@ async function storeFiles(session: Session, earlier: readonly StoredFile[] = [])
   return { manifest: { ...others, files: [...others.files, ...imported, ...files] }, isLogOnly };
 }
 
-/** Returns whether it stored only the register's log, which leaves little to sweep. */
-async function saveChanges(session: Session, needsCopy: boolean): Promise<boolean> {
+/** With `isBrief`, it stored only the register's log, which leaves little to sweep. */
+async function saveChanges(session: Session, needsCopy: boolean): Promise<Saved> {
   const { claim, saving } = session;
   const own = saving.latest?.generation === claim.generation ? saving.latest : undefined;
   const { manifest, isLogOnly } = await storeFiles(session, own?.files);
   const copies = needsCopy || !(await saving.hasStore());
   if (copies) await saving.copyStore();
   await saving.commit(join(claim.repository, LATEST), manifest);
-  return isLogOnly && !copies;
+  return { manifest, isBrief: isLogOnly && !copies };
 }
 
 const locatePoint = ({ repository }: Pick<Claim, 'repository'>, madeMs: number): string =>
@@ -188,7 +193,7 @@ async function savePoint(
   session: Session,
   madeMs: number,
   { what, isChecked }: SaveWish,
-): Promise<void> {
+): Promise<Saved> {
   const { office, options, claim, saving } = session;
   const path = locatePoint(claim, madeMs);
   // The point stays small, and its record begins the log that the next saves add to.
@@ -209,6 +214,7 @@ async function savePoint(
   }
   await saving.commit(join(claim.repository, LATEST), manifest);
   if (held !== undefined) releaseHeld(office.register, held);
+  return { manifest };
 }
 
 /** After a new point has written again what it could of the `damaged` files. */
@@ -265,10 +271,12 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
   const damaged = isChecked
     ? saving.chunks.removeDamaged() || (await saving.listBroken()).length
     : 0;
-  if (wantsPoint) {
-    state = { ...state, invitationMs: findInvitationMs(config) };
-    await savePoint(session, madeMs, { ...wish, isChecked });
-  } else if (await saveChanges(session, needsCopy)) {
+  if (wantsPoint) state = { ...state, invitationMs: findInvitationMs(config) };
+  const { manifest, isBrief } = wantsPoint
+    ? await savePoint(session, madeMs, { ...wish, isChecked })
+    : await saveChanges(session, needsCopy);
+  state = { ...state, files: selectSmallFiles(manifest) };
+  if (isBrief) {
     writeState(dataDir, 'saved', { ...state, stamp });
     return undefined;
   }

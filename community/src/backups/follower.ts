@@ -42,6 +42,8 @@ export class BackupFollower {
   #failure = '';
   /** For how long node.toml has been unreadable. */
   #unreadTicks = 0;
+  /** An earlier run has logged what was found before. */
+  readonly #startMs = Date.now() - 1000 * process.uptime();
   /** The damage of each subject that is in the log. */
   readonly #loggedMs = new Map<string, number>();
 
@@ -169,10 +171,9 @@ export class BackupFollower {
       if (report.code !== before)
         this.#log?.warn({ code: report.code, error: report.message }, 'the backup failed');
     }
-    // The node logs what concerns its store.
     for (const damage of listDamage(this.#dataDir)) {
       const { subject, foundMs } = damage;
-      if (subject === 'store' || this.#loggedMs.get(subject) === foundMs) continue;
+      if (foundMs <= (this.#loggedMs.get(subject) ?? this.#startMs)) continue;
       this.#loggedMs.set(subject, foundMs);
       const error = explainDamage(damage).map(formatEnglish).join(' ');
       if (error !== '') this.#log?.warn({ subject, error }, 'stored data were damaged');

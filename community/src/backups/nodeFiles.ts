@@ -4,23 +4,23 @@ import { join } from 'node:path';
 import { recordDamage } from '../../../node/src/backup/damage.js';
 import { DATA } from '../../../node/src/backup/files.js';
 import { findBackupKey } from '../../../node/src/backup/lock.js';
-import { findManifest } from '../../../node/src/backup/manifest.js';
+import type { Manifest, StoredFile } from '../../../node/src/backup/manifest.js';
 import { mendFiles } from '../../../node/src/backup/mend.js';
-import { LATEST } from '../../../node/src/backup/repository.js';
 import { classifyFailure, findBackupProblem, findState } from '../../../node/src/backup/state.js';
 
 /** These have checks of their own. */
 const LARGE = /^register\/(sources\/|register\.db)/;
 
+export const selectSmallFiles = ({ files }: Manifest): StoredFile[] =>
+  files.filter(({ name }) => !LARGE.test(name));
+
+/** It touches the backup's disk only for a file that is damaged. */
 export function mendNodeFiles(dir: string): void {
   const dataDir = join(dir, DATA);
-  const claim = findState(dataDir, 'claim');
-  if (claim?.isTaken !== true || findBackupProblem(dataDir)?.kind === 'hanging') return;
-  const from = { repository: claim.repository, key: findBackupKey(dataDir) };
+  const { repository = '', files = [] } = findState(dataDir, 'saved') ?? {};
+  if (files.length === 0 || findBackupProblem(dataDir)?.kind === 'hanging') return;
+  const from = { repository, key: findBackupKey(dataDir) };
   try {
-    const latest = findManifest(join(claim.repository, LATEST));
-    if (latest?.generation !== claim.generation) return;
-    const files = latest.files.filter(({ name }) => !LARGE.test(name));
     recordDamage(dataDir, 'files', mendFiles(files, { from, locate: (name) => join(dir, name) }));
   } catch (error) {
     // The save that follows reports what is wrong with the backup's disk.

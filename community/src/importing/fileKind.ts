@@ -48,6 +48,11 @@ function recogniseTables(tables: readonly Table[]): FileKind | undefined {
   if (rows.some((cells) => [AMOUNT, BOOKING].every((words) => words.test(cells.join()))))
     return 'bank';
   if (!isTimed && !hasDays && rows.some(listsMembers)) return 'members';
+  if (
+    !isTimed &&
+    rows.some((cells) => [AMOUNT, /\biban\b/i].every((one) => one.test(cells.join())))
+  )
+    return 'bank';
   if (isTimed && others.some(suggestDirection)) return 'meters';
   if (others.length < headed.header.cells.length) return 'prices';
   return hasDays ? 'meters' : undefined;

@@ -16,7 +16,7 @@ export const CHUNKS = 'chunks';
 /** Enough for a store of about 100 GB. */
 const MAX_MANIFEST_BYTES = 256 << 20;
 
-const storedFile = z.object({
+export const storedFile = z.object({
   name: z.string(),
   size: z.int(),
   /** Size and time of the original: while they stay, it need not be read again. */

@@ -54,6 +54,13 @@ function useStamped<Result>(
   }
 }
 
+/** Whether the file at `path` has the size and time of the stored one, but another content. */
+export function hasRotted(path: string, file: StoredFile): boolean {
+  const { stamp } = file;
+  if (stamp === undefined || findExactStamp(path) !== stamp) return false;
+  return useStamped({ path, flags: 'r', stamp }, (fd) => hasContent(fd, file)) === false;
+}
+
 export interface Mending {
   readonly from: Unlocked;
   readonly locate: (name: string) => string;
@@ -66,9 +73,8 @@ export function mendFiles(files: readonly StoredFile[], mending: Mending): Damag
   let repaired = 0;
   for (const file of files) {
     const [path, { stamp }] = [mending.locate(file.name), file];
-    if (stamp === undefined || findExactStamp(path) !== stamp) continue;
     mending.onFile?.();
-    if (useStamped({ path, flags: 'r', stamp }, (fd) => hasContent(fd, file)) !== false) continue;
+    if (!hasRotted(path, file)) continue;
     const chunks = file.chunks.flatMap((hash) => findChunk(mending.from, hash) ?? []);
     const write = (descriptor: number): boolean => {
       writeFileSync(descriptor, Buffer.concat(chunks), { flush: true });

@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { ProtocolError } from '../../../core/src/errors.js';
 import { isInContainer } from '../../../platform/src/container.js';
 import { readTextFile } from '../../../platform/src/textFile.js';
+import { storedFile } from './manifest.js';
 import { replaceShared } from './replaceShared.js';
 
 const problemKind = z.enum([
@@ -61,6 +62,8 @@ const saved = z.object({
   bytes: z.number(),
   isOnSameDisk: z.boolean(),
   checkedMs: z.number(),
+  /** The small files of the last save, so that damage is found without the backup's disk. */
+  files: z.array(storedFile).optional(),
 });
 export type SavedState = z.infer<typeof saved>;
 

@@ -1,7 +1,9 @@
 // What a node's backups take of its own disk, and what is wrong with them. The disk of continuous
 // backups is never touched here, because it may hang.
+import { join } from 'node:path';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Damage, listDamage } from '../../../node/src/backup/damage.js';
+import { hasRotted } from '../../../node/src/backup/mend.js';
 import {
   describeBackupProblem,
   findBackupProblem,
@@ -9,7 +11,7 @@ import {
 } from '../../../node/src/backup/state.js';
 import type { NodeOptions } from '../../../node/src/config.js';
 import { explainDamage } from './damage.js';
-import { type Finding, warning } from './finding.js';
+import { type Finding, fault, warning } from './finding.js';
 
 /** Backups stay below twice the store. */
 const BACKUP_RATIO = 2;
@@ -21,6 +23,15 @@ export function computeBackupRatio({ console: site, dataDir }: NodeOptions): num
 }
 
 const NEXT = 'see docs/operators/backup.md';
+
+/** Any of these may be the file that the other findings come from, so nothing else is read. */
+export function listRottenFiles(dir: string): readonly Finding[] {
+  const { files = [] } = findState(join(dir, 'data'), 'saved') ?? {};
+  const next = 'connect the backup disk and start Busbar, which repairs the file from the backup';
+  return files
+    .filter((file) => hasRotted(join(dir, file.name), file))
+    .map(({ name }) => fault('files', `${join(dir, name)} was damaged by its disk`, next));
+}
 
 function listDamageFindings(damage: Damage, isRunning: boolean): Finding[] {
   // A running node reports its damaged store itself.

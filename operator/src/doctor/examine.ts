@@ -1,7 +1,7 @@
 // All that `busbar doctor` looks at, in order: files, chain, machine. Nothing is changed, and a
 // running node keeps its key, its store and its ports.
 import { existsSync } from 'node:fs';
-import { isAbsolute, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { equalBytes } from '../../../core/src/bytes.js';
 import { memoryBytes } from '../../../node/src/process/memory.js';
 import { FULL_CREDIT } from '../../../core/src/draw.js';
@@ -18,7 +18,7 @@ import {
   type Seat,
   toleranceOf,
 } from './community.js';
-import { computeBackupRatio, listBackupFindings } from './backups.js';
+import { computeBackupRatio, listBackupFindings, listRottenFiles } from './backups.js';
 import { type Disk, diskFindings, diskLine, lookAtDisk } from './disk.js';
 import { type Finding, fault, warning, worstFirst } from './finding.js';
 import { folderFindings } from './folder.js';
@@ -103,6 +103,8 @@ export async function examine({ config, genesis: file = '', tell }: Wish): Promi
     const genesis = genesisOf(file);
     return isRefused(genesis) ? unread(file, genesis) : chainAndMachine({ genesis, tell });
   }
+  const [finding] = listRottenFiles(dirname(config));
+  if (finding !== undefined) return unread(config, { finding });
   const options = orFinding('options', OPTIONS_NEXT, () => loadOptions(config));
   if (isRefused(options)) return unread(config, options);
   const genesis = genesisOf(options.genesis ?? join(options.dataDir, 'genesis.json'));

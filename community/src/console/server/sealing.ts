@@ -2,7 +2,10 @@
 import { MINUTE_MS } from '../../../../core/src/time.js';
 import { isSealDue, sealDocuments } from '../../billing/seals.js';
 import { readSealVersion } from '../../invoices/sealTables.js';
+import { checkNotDamaged } from '../../register/damage.js';
 import type { OperatorContext, Route } from '../route.js';
+
+const BOOK_SCOPES: readonly string[] = ['members', 'data', 'billing', 'bank'];
 
 /** A stalled chain must not hold up every action. */
 const RETRY_MS = 10 * MINUTE_MS;
@@ -18,6 +21,8 @@ async function sealIfDue(office: OperatorContext): Promise<void> {
 
 export async function runAndSeal(route: Route, context: OperatorContext, params: unknown) {
   if (route.describe === undefined) return route.run(context as never, params);
+  // Checking the backup, and voting, stay possible.
+  if (BOOK_SCOPES.includes(route.scope)) checkNotDamaged(context.register);
   // Long actions print and mail, and an upgrade or a restore leaves earlier documents unsealed.
   if (route.isLong === true) await sealIfDue(context);
   const result = await route.run(context as never, params);
