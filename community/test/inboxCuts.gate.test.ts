@@ -6,6 +6,7 @@ import { listEntries } from '../src/bank/entries.js';
 import { listWaiting, readInbox } from '../src/inbox/waiting.js';
 import { readBalance } from '../src/ledger/balances.js';
 import type { Register } from '../src/register/database.js';
+import { forgetFiles, type InboxFile } from '../src/register/inboxTables.js';
 import { type Layout, openCommunity, quoteInvoice, writeExport } from './arrivals.js';
 
 const LAYOUT: Layout = { columns: ['date', 'name', 'iban', 'text', 'amount'] };
@@ -28,6 +29,29 @@ test('an export that ends inside an amount waits, until the whole one replaces i
   take('copy.csv', whole);
   assert.deepEqual(listStates(register), ['copy.csv imported', 'may.csv ignored replaced']);
   assert.equal(readBalance(register, 'bank:1'), 12_300n);
+});
+
+test('a cut export that follows its whole one is not needed, unless it differs', (t) => {
+  const { register, take } = openCommunity(t, LAYOUT);
+  const whole = writeExport(LAYOUT, [FEE, PAYMENT]);
+  take('may.csv', whole);
+  take('cut.csv', whole.subarray(0, -5));
+  take('reserved.csv', Buffer.from(whole).fill(0, whole.length - 9));
+  take('may.csv', writeExport(LAYOUT, [FEE, { ...PAYMENT, day: 8 }]).subarray(0, -5));
+  assert.deepEqual(listStates(register), [
+    'may.csv waiting incomplete',
+    'reserved.csv ignored replaced',
+    'cut.csv ignored replaced',
+    'may.csv imported',
+  ]);
+  assert.equal(readBalance(register, 'bank:1'), 12_300n);
+  register.transact(() => forgetFiles(register, () => false));
+  const kept = register.all<InboxFile>('SELECT * FROM inbox_files WHERE copyBytes > 0');
+  assert.deepEqual(
+    kept.map(({ state }) => state),
+    ['waiting'],
+    'any erasure drops booked copies',
+  );
 });
 
 test('a file whose space is reserved, but not yet written, waits', (t) => {

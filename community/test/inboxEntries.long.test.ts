@@ -8,9 +8,17 @@ import { test } from 'node:test';
 import { createCommunity, formatCurve } from '../../cli/test/importCommunity.js';
 import { formatEnglish } from '../../messages/src/explainedError.js';
 import { DOVECOT_SKIP as skip } from '../../test/support/dovecot.js';
-import { probeSource, saveSource, sourceSettings } from '../src/inbox/sources.js';
-import { dismissFiles, readInbox } from '../src/inbox/waiting.js';
+import { VSFTPD_SKIP } from '../../test/support/vsftpd.js';
+import {
+  listSources,
+  openDeliveries,
+  probeSource,
+  saveSource,
+  sourceSettings,
+} from '../src/inbox/sources.js';
+import { dismissFiles, loadCopy, readInbox } from '../src/inbox/waiting.js';
 import type { Register } from '../src/register/database.js';
+import { type InboxFile, locateCopy } from '../src/register/inboxTables.js';
 import {
   attachFile,
   forwardMail,
@@ -19,7 +27,14 @@ import {
   writeMail,
   writePart,
 } from './arrivals.js';
-import { connectFolder, connectMailbox, describeMailbox, SENDER, VOUCHED } from './inboxSources.js';
+import {
+  connectFolder,
+  connectFtps,
+  connectMailbox,
+  describeMailbox,
+  SENDER,
+  VOUCHED,
+} from './inboxSources.js';
 
 const NOBODY = 65_534;
 const DAY_WH = 9600;
@@ -91,6 +106,116 @@ test('what cannot be read waits with its cause, and is imported once it can', as
   rmSync(locate('circle.csv'));
   assert.deepEqual([await fetchNew(), sumWh('P1')], [[3, 0], 4 * DAY_WH]);
   assert.equal(readInbox(register).counts.waiting, 2);
+});
+
+test('a damaged copy is not imported, and its source repairs it', { skip }, async (t) => {
+  const { register, sumWh } = createCommunity(t);
+  const { mail, fetchNew, fetchAll } = await connectMailbox(t, register);
+  const text = formatJune(10).replaceAll('P1', 'P0');
+  mail({ 'a.csv': text });
+  await fetchNew();
+  const file = register.get<InboxFile>('SELECT * FROM inbox_files');
+  assert.ok(file);
+  // One flipped bit gives a value to another point.
+  const damage = (): void => writeFileSync(locateCopy(register, file), text.replace('P0', 'P1'));
+  const readText = (): string => String(Buffer.from(loadCopy(register, file.id).bytes));
+  damage();
+  assert.throws(readText, /copy .* is damaged/);
+  await fetchAll();
+  assert.equal(readText(), text);
+  damage();
+  register.transact(() => register.run("UPDATE inbox_files SET triedWith = 'other answers'"));
+  await fetchNew();
+  assert.deepEqual([listStates(register), sumWh('P1')], [['a.csv waiting copyDamaged'], 0]);
+  await fetchAll();
+  assert.deepEqual([listStates(register), readText()], [['a.csv waiting unknownPoints'], text]);
+});
+
+test('an FTPS server’s odd entries are listed, and block no other', {
+  skip: VSFTPD_SKIP,
+}, async (t) => {
+  const { register, sumWh } = createCommunity(t);
+  const { path, fetchNew } = await connectFtps(t, register);
+  const locate = (name: string): Buffer => Buffer.from(join(path, name), 'latin1');
+  for (const name of ['März', 'locked', '#recycle', '.hidden']) mkdirSync(locate(name));
+  const names = ['Zähler.csv', 'Zöhler.csv', 'März/a.csv', 'locked/b.csv', 'c.csv'];
+  for (const [index, name] of [...names, '#recycle/d.csv', '.hidden/e.csv', 'f\t.csv'].entries())
+    writeFileSync(locate(name), formatJune(10 + index));
+  writeFileSync(join(path, 'voilà.csv'), formatJune(20));
+  symlinkSync('circle.csv', locate('circle.csv'));
+  execFileSync('mkfifo', [join(path, 'pipe.csv')]);
+  for (const name of ['locked', 'c.csv']) chmodSync(locate(name), 0);
+  await fetchNew();
+  assert.deepEqual(listStates(register), [
+    'Zähler.csv imported',
+    'Zöhler.csv imported',
+    'a.csv imported',
+    'c.csv waiting fileWithheld',
+    'circle.csv waiting serverLink',
+    'f_.csv waiting badName',
+    'locked waiting unreadableFolder',
+    'pipe.csv waiting notRegularFile',
+    'voilà.csv imported',
+  ]);
+  for (const name of ['locked', 'c.csv']) chmodSync(locate(name), 0o755);
+  for (const name of ['circle.csv', 'f\t.csv']) rmSync(locate(name));
+  assert.deepEqual([await fetchNew(), sumWh('P1')], [[2, 0], 6 * DAY_WH]);
+  assert.equal(readInbox(register).counts.waiting, 1);
+});
+
+// By default Dovecot says goodbye at such a mail, while other servers answer NO.
+for (const failure of ['disconnect-immediately', 'no-after'])
+  test(`a mail that the server withholds waits, and blocks no other: ${failure}`, {
+    skip,
+  }, async (t) => {
+    const { register, sumWh } = createCommunity(t);
+    const { id, server, mail, fetchNew, fetchAll } = await connectMailbox(
+      t,
+      register,
+      `imap_fetch_failure = ${failure}\n`,
+    );
+    const countAll = (): number[] => Object.values(readInbox(register).counts);
+    for (const day of [10, 11, 12, 13]) mail({ [`${day}.csv`]: formatJune(day) });
+    for (const index of [0, 2]) server.setReadable(index, false);
+    assert.deepEqual([await fetchNew(), sumWh('P1')], [[2, 2], 2 * DAY_WH]);
+    assert.equal(readInbox(register).waiting[0]?.reason?.reason, 'errors.inbox.mailWithheld');
+    await saveSource(register, { id, settings: sourceSettings.parse(describeMailbox(server)) });
+    mail({ '14.csv': formatJune(14) });
+    server.setReadable(2, true);
+    assert.deepEqual(
+      [await fetchNew(), countAll()],
+      [
+        [2, 0],
+        [4, 1, 0, 0],
+      ],
+    );
+    server.setReadable(0, true);
+    assert.deepEqual(
+      [await fetchNew(), countAll()],
+      [
+        [1, 0],
+        [5, 0, 0, 0],
+      ],
+    );
+    // The server now has the headers in its cache, and fails only at the body.
+    server.setReadable(1, false);
+    await fetchAll();
+    assert.ok(listStates(register).includes('Data waiting mailWithheld'));
+    server.setReadable(1, true);
+    await fetchNew();
+    assert.deepEqual([countAll(), sumWh('P1')], [[5, 0, 0, 0], 5 * DAY_WH]);
+  });
+
+test('a lost connection fails the source, and is not blamed on a mail', { skip }, async (t) => {
+  const { register } = createCommunity(t);
+  const { server, mail } = await connectMailbox(t, register);
+  for (const day of [10, 11]) mail({ 'a.csv': formatJune(day) });
+  const [source] = listSources(register);
+  assert.ok(source);
+  const deliveries = openDeliveries(register, source)[Symbol.asyncIterator]();
+  await deliveries.next();
+  await server.stop();
+  await assert.rejects(deliveries.next(), { code: 'NOT_READY' });
 });
 
 test('every mail and attachment is listed for what it is', { skip }, async (t) => {

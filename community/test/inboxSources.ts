@@ -2,7 +2,7 @@
 // from them without a node.
 import type { TestContext } from 'node:test';
 import type { Dovecot } from '../../test/support/dovecot.js';
-import type { Vsftpd } from '../../test/support/vsftpd.js';
+import { startVsftpd, type Vsftpd } from '../../test/support/vsftpd.js';
 import { startDovecot } from '../../test/support/dovecot.js';
 import { createTempFolder } from '../../test/support/tempFolder.js';
 import { fetchSource } from '../src/inbox/fetch.js';
@@ -70,9 +70,18 @@ export async function connectFolder(register: Register) {
   return { path, ...createFetchers(register, id) };
 }
 
+/** Starts an FTPS server, and makes its folder the register's source. */
+export async function connectFtps(t: TestContext, register: Register) {
+  const server = await startVsftpd();
+  t.after(() => server.stop());
+  const settings = sourceSettings.parse(describeFtps(server));
+  const id = await saveSource(register, { settings, password: server.password });
+  return { path: server.folder, ...createFetchers(register, id) };
+}
+
 /** Starts a mailbox, and makes it the register's source. */
-export async function connectMailbox(t: TestContext, register: Register) {
-  const server = await startDovecot();
+export async function connectMailbox(t: TestContext, register: Register, serverSettings = '') {
+  const server = await startDovecot(serverSettings);
   t.after(() => server.stop());
   const settings = sourceSettings.parse(describeMailbox(server));
   const id = await saveSource(register, { settings, password: server.password });

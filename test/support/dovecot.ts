@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync, utimesSync } from 'node:fs';
+import { chmodSync, readdirSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { reservePort } from '../../operator/src/connection/tcpPorts.js';
@@ -42,6 +42,8 @@ export interface Dovecot {
   resetIds(): void;
   /** File names in the order of delivery. The flags follow `:2,`: S is seen, and T is deleted. */
   listMails(): string[];
+  /** Whether the server may open the file of a mail, counted in the order of delivery. */
+  setReadable(index: number, isReadable: boolean): void;
   stop(): Promise<void>;
 }
 
@@ -142,7 +144,7 @@ function createMaildir(folder: ServerFolder): Pick<Dovecot, 'deliver' | 'resetId
   };
 }
 
-export async function startDovecot(): Promise<Dovecot> {
+export async function startDovecot(moreSettings = ''): Promise<Dovecot> {
   assert.ok(PROGRAM, 'dovecot is not installed: skip the test with DOVECOT_SKIP');
   const folder = new ServerFolder('dovecot');
   const [port, starttlsPort] = [await reservePort(), await reservePort()];
@@ -163,7 +165,9 @@ export async function startDovecot(): Promise<Dovecot> {
   const version = spawnSync(PROGRAM, ['--version'], { encoding: 'utf8' }).stdout;
   const settings = folder.write(
     'dovecot.conf',
-    formatVersionSettings(folder, version) + formatSettings(folder, port, starttlsPort),
+    formatVersionSettings(folder, version) +
+      formatSettings(folder, port, starttlsPort) +
+      moreSettings,
   );
   const isAccepted = (): Promise<boolean> => tryLogin(port, certificate, password);
   return {
@@ -177,6 +181,11 @@ export async function startDovecot(): Promise<Dovecot> {
     certificate,
     key: readFileSync(join(folder.path, 'key.pem'), 'utf8'),
     ...maildir,
+    setReadable: (index, isReadable) =>
+      chmodSync(
+        join(folder.path, 'mail/cur', maildir.listMails()[index] ?? ''),
+        isReadable ? 0o644 : 0,
+      ),
     async setPassword(next) {
       writePassword(next);
       await until('Dovecot accepts the new password', isAccepted);

@@ -24,7 +24,7 @@ import { explain } from '../../../messages/src/explanation.js';
 import { hashStarts, splitsRow } from '../importing/fileStarts.js';
 import { readCommunity } from '../register/community.js';
 import type { Register } from '../register/database.js';
-import { type InboxFile, locateCopy } from '../register/inboxTables.js';
+import { type InboxFile, IS_BOOKED, locateCopy, readCopy } from '../register/inboxTables.js';
 import { normalisePoint } from '../register/points.js';
 import { listSourcesOfHash, locateSource, type Source } from '../register/sources.js';
 import { withdrawImports } from '../sharing/withdrawImports.js';
@@ -107,6 +107,23 @@ export function isStartOfImported(
   });
 }
 
+const isTelling = (start: Uint8Array): boolean =>
+  start.length > start.indexOf(LINE_FEED) + MIN_TELLING_BYTES;
+
+/** Whether a longer bank export that begins with these bytes is booked, and not withdrawn. */
+export function isStartOfBooked(register: Register, { bytes }: DataFile): boolean {
+  const start = Buffer.from(trimZeros(bytes));
+  const sql = `SELECT * FROM inbox_files WHERE ${IS_BOOKED} AND copyBytes > ?
+    AND lower(hex(hash)) IN (SELECT bank_imports.digest FROM bank_imports)`;
+  return (
+    isTelling(start) &&
+    register.all<InboxFile>(sql, start.length).some((file) => {
+      const whole = readCopy(register, file);
+      return whole !== undefined && start.equals(whole.subarray(0, start.length));
+    })
+  );
+}
+
 export function describeStart(bytes: Uint8Array | undefined): Start {
   const start = bytes && trimZeros(bytes);
   if (!start?.length) return { startBytes: undefined, startHash: undefined };
@@ -151,8 +168,8 @@ export function replaceStarts(register: Register, file: DataFile, isImported: bo
       // Two flats without use get equal tables, and only their names state their points.
       const dependsOnName =
         start.hash !== undefined && !Buffer.from(start.digest).equals(start.hash);
-      const isTelling = length > bytes.subarray(0, length).indexOf(LINE_FEED) + MIN_TELLING_BYTES;
-      if (basename(start.name) !== basename(file.name) && (dependsOnName || !isTelling)) continue;
+      const needsName = dependsOnName || !isTelling(bytes.subarray(0, length));
+      if (basename(start.name) !== basename(file.name) && needsName) continue;
       const hasImported = start.state === 'imported' || start.kind === 'points';
       if (hasImported && !isImported) continue;
       const isCut = hasImported && splitsRow(bytes, length);

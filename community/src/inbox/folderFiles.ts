@@ -1,4 +1,5 @@
 // What the sources with a folder share: which of its files are new and complete.
+import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ProtocolError } from '../../../core/src/errors.js';
@@ -23,8 +24,6 @@ export interface Folder {
   list(): Promise<FolderFile[]>;
   /** Throws NOT_FOUND or TOO_LARGE for a fault of this file, and FILE_FORMAT if that may pass. */
   load(path: string): Promise<Uint8Array>;
-  /** By default, a file is listed under its path. */
-  formatName?(path: string): string;
 }
 
 const SYSTEM_NAMES = [
@@ -38,10 +37,39 @@ const SYSTEM_NAMES = [
  * Names that are no arrival: those under which browsers, mail and transfer programs write a file
  * before they rename it, and those that a system or a NAS keeps for itself, such as a recycle bin.
  */
-export const UNFINISHED = new RegExp(
+export const NO_ARRIVAL = new RegExp(
   `^[.~]|\\.(part|partial|filepart|crdownload|download|tmp)$|^(${SYSTEM_NAMES.join('|')})$`,
   'i',
 );
+
+// A name need not be UTF-8. In a path, each high byte of such a name is a private character.
+const ESCAPE = 0xf700;
+const ESCAPED = /([\uf780-\uf7ff]+)/;
+
+export const decodeName = (name: Buffer): string =>
+  isUtf8(name)
+    ? name.toString()
+    : String.fromCharCode(...Array.from(name, (byte) => (byte < 0x80 ? byte : ESCAPE + byte)));
+
+/** Latin-1 keeps only the low byte of each character. */
+export const encodePath = (path: string): Buffer =>
+  Buffer.concat(
+    path.split(ESCAPED).map((part, at) => Buffer.from(part, at % 2 ? 'latin1' : 'utf8')),
+  );
+
+const formatName = (path: string): string =>
+  path
+    .split(ESCAPED)
+    .map((part, at) => (at % 2 ? Buffer.from(part, 'latin1').toString('latin1') : part))
+    .join('');
+
+export const describeFault = (path: string, fault: ProtocolError): FolderFile => ({
+  path,
+  size: 0,
+  stamp: fault.code,
+  modifiedMs: 0,
+  fault,
+});
 
 /** Throws TOO_LARGE. */
 export function checkEntryCount(count: number): void {
@@ -66,7 +94,7 @@ export const selectUnmarked = (
 
 async function loadFile(folder: Folder, file: FolderFile): Promise<DeliveredFile> {
   const { path, size, stamp, fault } = file;
-  const name = folder.formatName?.(path) ?? path;
+  const name = formatName(path);
   const error = size > folder.maxBytes ? refuseSize(folder.maxBytes) : fault;
   if (error !== undefined) return { name, id: stamp, error };
   try {

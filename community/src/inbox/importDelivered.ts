@@ -27,6 +27,7 @@ import {
   endsInZeros,
   INCOMPLETE,
   isOpenEnded,
+  isStartOfBooked,
   isStartOfImported,
   REPLACED,
 } from './cutFiles.js';
@@ -35,7 +36,7 @@ import { recogniseWrapper } from './mailFiles.js';
 
 export interface Result extends Pick<InboxFile, 'state' | 'kind'> {
   readonly reason?: Explanation;
-  /** Whether a later attempt may get more out of the file. */
+  /** Whether a later attempt may get more out of the file, or a cut of it may follow. */
   readonly needsCopy?: boolean;
   /** An equal file of another name would be about another metering point. */
   readonly dependsOnName?: boolean;
@@ -112,7 +113,8 @@ function bookStatement(
   if (isInDoubt || result.balanceCheck === 'contradicted')
     throw refuse(explain('errors.inbox.doubtfulStatement'));
   const bankImport = readLastId(register, 'bank_imports');
-  return { state: 'imported', kind: 'bank', ...(bankImport > before && { bankImport }) };
+  const needsCopy = opened.table !== undefined;
+  return { state: 'imported', kind: 'bank', needsCopy, ...(bankImport > before && { bankImport }) };
 }
 
 /** Undoes `work` if it refuses the file, which then waits. */
@@ -220,8 +222,7 @@ function judgeForm(register: Register, file: DataFile): Result | undefined {
   return reason && (mentionsErased(register, file) ? ERASED : wait('other', reason));
 }
 
-/** Inside a transaction. Throws only for the register's own faults. */
-export function importDelivered(register: Register, file: DataFile, readers: Readers): Result {
+function readDelivered(register: Register, file: DataFile, readers: Readers): Result {
   const unread = judgeForm(register, file);
   if (unread !== undefined) return unread;
   const message = readers.messages && readMessage(register, file, readers.messages);
@@ -249,4 +250,12 @@ export function importDelivered(register: Register, file: DataFile, readers: Rea
   if (outcome === undefined || !('error' in outcome))
     return wait('other', explain('errors.inbox.noStatement'));
   return wait(outcome.isTable ? 'meters' : 'other', omitFileName(explainError(outcome.error)));
+}
+
+/** Inside a transaction. Throws only for the register's own faults. */
+export function importDelivered(register: Register, file: DataFile, readers: Readers): Result {
+  const result = readDelivered(register, file, readers);
+  const mayBeStart =
+    result.state === 'waiting' && (result.kind === 'bank' || result.reason === INCOMPLETE);
+  return mayBeStart && isStartOfBooked(register, file) ? { ...SUPERSEDED, kind: 'bank' } : result;
 }

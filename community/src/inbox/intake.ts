@@ -20,6 +20,7 @@ import type { Register } from '../register/database.js';
 import {
   hasCopy,
   type InboxFile,
+  IS_BOOKED,
   locateCopy,
   namesErasedPoint,
   readCopy,
@@ -53,9 +54,10 @@ export interface IntakeOptions extends Readers, Pick<ReadOptions, 'limits' | 'on
 }
 
 const MAX_NAME_CHARS = 1000;
-/** These entries of a folder are no files, so nothing is lost when they go. */
+/** Each fetch meets these again, until they are read or removed at their source. */
 const ENTRY_FAULTS = [
   ...['errors.inbox.unreadableFolder', 'errors.inbox.brokenLink'],
+  ...['errors.inbox.serverLink', 'errors.inbox.badName', 'errors.inbox.mailWithheld'],
   'errors.intervals.notRegularFile',
 ];
 /** An empty file of another name only signals something, such as the end of a transfer. */
@@ -159,24 +161,36 @@ export class Intake {
     const register = this.#register;
     const sql = `SELECT * FROM inbox_files INDEXED BY inbox_copies
       WHERE copyBytes > 0 AND id > ? AND state != 'dismissed' AND triedWith != ?
-      ORDER BY id LIMIT 1`;
+      AND NOT (${IS_BOOKED}) ORDER BY id LIMIT 1`;
     const findNext = (after: number): InboxFile | undefined =>
       register.get(sql, after, this.#answers);
     for (let known = findNext(0); known !== undefined; known = findNext(known.id)) {
       if (!hasCopy(register, known)) continue;
-      this.#read(known, readCopy(register, known), known);
+      const bytes = readCopy(register, known);
+      if (bytes === undefined) this.#dropDamagedCopy(known);
+      else this.#read(known, bytes, known);
       if (!hasTime()) return false;
     }
     return true;
   }
 
-  /** After a complete fetch, which has met every link and subfolder that is still faulty. */
+  #dropDamagedCopy(file: InboxFile): void {
+    const register = this.#register;
+    const sql = "UPDATE inbox_files SET state = 'waiting', reason = ?, copyBytes = 0 WHERE id = ?";
+    const reason = JSON.stringify(explain('errors.inbox.copyDamaged'));
+    register.transact(() => register.run(sql, reason, file.id));
+    rmSync(locateCopy(register, file), { force: true });
+  }
+
+  /** After a complete fetch, which has met every link, subfolder and mail that is still faulty. */
   dropMendedEntries(): void {
     const register = this.#register;
-    const sql = `SELECT id, name FROM inbox_files WHERE state = 'waiting' AND kind = 'other'
+    const sql = `SELECT id, digest FROM inbox_files WHERE state = 'waiting' AND kind = 'other'
       AND source = ? AND reason ->> 'reason' IN (SELECT value FROM json_each(?))`;
     const rows = register.all<InboxFile>(sql, this.#options.source, JSON.stringify(ENTRY_FAULTS));
-    for (const { id } of rows.filter(({ name }) => !this.#refused.has(name)))
+    for (const { id } of rows.filter(
+      ({ digest }) => !this.#refused.has(Buffer.from(digest).toString('hex')),
+    ))
       register.transact(() => register.run('DELETE FROM inbox_files WHERE id = ?', id));
   }
 
@@ -190,8 +204,9 @@ export class Intake {
     const lacksCopy =
       known !== undefined &&
       known.name !== '' &&
-      (known.state === 'waiting' || (known.state === 'imported' && known.copyBytes > 0)) &&
-      !hasCopy(this.#register, known);
+      (known.state === 'waiting' ||
+        (known.state === 'imported' && known.kind !== 'bank' && known.copyBytes > 0)) &&
+      readCopy(this.#register, known) === undefined;
     if (known === undefined || lacksCopy || this.#options.onIncomplete !== undefined)
       this.#read(arrival, bytes, known);
     else replaceStarts(this.#register, { name: arrival.name, bytes }, known.state === 'imported');
@@ -239,7 +254,7 @@ export class Intake {
       const result = this.#attempt({ name, bytes }, source);
       const ownDigest = result.dependsOnName ? computeHash(hash, basename(name)) : hash;
       const digest = known?.digest ?? ownDigest;
-      const hadCopy = known !== undefined && hasCopy(register, known);
+      const hadCopy = known !== undefined && readCopy(register, known) !== undefined;
       const keepsCopy = result.needsCopy === true && (hadCopy || this.#storeCopy(digest, bytes));
       const mayContinue =
         result.state === 'waiting' || (result.state === 'imported' && isOpenEnded(bytes));
@@ -284,7 +299,7 @@ export class Intake {
     const known = register.get<InboxFile>('SELECT * FROM inbox_files WHERE digest = ?', digest);
     // A path that was read meanwhile can fail again. What a longer file has replaced stays so.
     const isBack = known?.state === 'ignored' && result.state === 'waiting' && !start.startBytes;
-    if (result.state === 'waiting') this.#refused.add(arrival.name);
+    if (result.state === 'waiting') this.#refused.add(digest.toString('hex'));
     if (known !== undefined && !isBack) return;
     register.transact(() =>
       this.#save({ ...arrival, ...start, digest, hash: undefined, copyBytes: 0 }, result),

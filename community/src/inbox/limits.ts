@@ -6,6 +6,8 @@ export const MAX_SENDERS = 50;
 /** Of a mail, and of a file at a source. */
 export const MAX_DELIVERY_BYTES = 64 * MIB;
 export const MAX_ATTACHMENTS = 1000;
+/** Mails of one mailbox that its server does not hand out. Each fetch asks for them again. */
+export const MAX_WITHHELD_MAILS = 100;
 /** Forwarded mails and signed envelopes inside each other. */
 export const MAX_MAIL_DEPTH = 10;
 /** Of an archive, with the archives inside it. */

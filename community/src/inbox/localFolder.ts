@@ -1,6 +1,5 @@
 // A folder on this machine as a source. It is polled, because file events do not work on network
 // shares.
-import { isUtf8 } from 'node:buffer';
 import {
   closeSync,
   constants,
@@ -18,11 +17,14 @@ import { explain } from '../../../messages/src/explanation.js';
 import { readBoundedFile } from '../../../platform/src/textFile.js';
 import {
   checkEntryCount,
+  decodeName,
   deliverFolder,
+  describeFault,
+  encodePath,
   type Folder,
   type FolderFile,
+  NO_ARRIVAL,
   refuseSize,
-  UNFINISHED,
 } from './folderFiles.js';
 import { MAX_DELIVERY_BYTES } from './limits.js';
 import { type Access, MAX_SETTING_CHARS, type SourceKind } from './source.js';
@@ -32,27 +34,6 @@ export const localFolderSettings = z.strictObject({
   path: z.string().trim().min(1).max(MAX_SETTING_CHARS),
 });
 type Settings = z.output<typeof localFolderSettings>;
-
-// A name need not be UTF-8. In a path, each high byte of such a name is a private character.
-const ESCAPE = 0xf700;
-const ESCAPED = /([\uf780-\uf7ff]+)/;
-
-const decodeName = (name: Buffer): string =>
-  isUtf8(name)
-    ? name.toString()
-    : String.fromCharCode(...Array.from(name, (byte) => (byte < 0x80 ? byte : ESCAPE + byte)));
-
-/** Latin-1 keeps only the low byte of each character. */
-const encodePath = (path: string): Buffer =>
-  Buffer.concat(
-    path.split(ESCAPED).map((part, at) => Buffer.from(part, at % 2 ? 'latin1' : 'utf8')),
-  );
-
-const formatName = (path: string): string =>
-  path
-    .split(ESCAPED)
-    .map((part, at) => (at % 2 ? Buffer.from(part, 'latin1').toString('latin1') : part))
-    .join('');
 
 /** Ends with a separator, so that it begins the paths within it and no others. Only to compare. */
 function resolveLinks(path: string): string {
@@ -73,14 +54,6 @@ const refuseFile = (error: unknown): ProtocolError =>
 
 const refuseLink = (): ProtocolError =>
   new ExplainedError('NOT_FOUND', explain('errors.inbox.linkOutside'));
-
-const describeFault = (path: string, fault: ProtocolError): FolderFile => ({
-  path,
-  size: 0,
-  stamp: fault.code,
-  modifiedMs: 0,
-  fault,
-});
 
 /** Undefined for an entry that has gone. */
 function inspectEntry(
@@ -122,7 +95,7 @@ function listFiles(root: string, mayFollow: (path: string) => boolean): FolderFi
       const why = explain('errors.inbox.unreadableFolder', { code });
       files.push(describeFault(folder, new ExplainedError('FILE_FORMAT', why)));
     }
-    for (const name of names.filter((one) => !UNFINISHED.test(one))) {
+    for (const name of names.filter((one) => !NO_ARRIVAL.test(one))) {
       const entry = inspectEntry(join(folder, name), mayFollow);
       if (entry === 'folder') folders.push(join(folder, name));
       else if (entry !== undefined) files.push(entry);
@@ -151,7 +124,6 @@ export const openLocalFolder = (
   mayFollow: (path: string) => boolean = () => true,
 ): Folder => ({
   maxBytes,
-  formatName,
   list: async () => listFiles(root, mayFollow),
   async load(path) {
     if (mayFollow(path)) return loadFile(path, maxBytes);

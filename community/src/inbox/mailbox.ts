@@ -1,11 +1,16 @@
 // A mailbox over IMAP as a source. It is opened read-only, so no mail is even marked as read.
 import { createHash } from 'node:crypto';
-import type { FetchMessageObject, ImapFlow, MailboxObject } from 'imapflow';
+import type { FetchMessageObject, FetchQueryObject, ImapFlow, MailboxObject } from 'imapflow';
 import { z } from 'zod';
 import { ExplainedError } from '../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../messages/src/explanation.js';
 import { refuseSize } from './folderFiles.js';
-import { MAX_DELIVERY_BYTES, MAX_SENDERS, SERVER_TIMEOUT_MS } from './limits.js';
+import {
+  MAX_DELIVERY_BYTES,
+  MAX_SENDERS,
+  MAX_WITHHELD_MAILS,
+  SERVER_TIMEOUT_MS,
+} from './limits.js';
 import { listMailFiles } from './mailFiles.js';
 import { surveyProvider } from './providerHeaders.js';
 import { judgeSender, type MailOrigin } from './senderCheck.js';
@@ -52,19 +57,27 @@ const HEADERS = {
   size: true,
   headers: ['from', 'authentication-results', 'received', 'subject', 'date', 'message-id'],
 };
-/** It holds the mailbox's UIDVALIDITY, and the last UID that was delivered under it. */
+/** It holds the mailbox's UIDVALIDITY, the last UID that was delivered, and the withheld ones. */
 const MARK = 'position';
 
 interface ImapError extends Error {
   readonly responseText?: string;
+  readonly responseStatus?: string;
   readonly authenticationFailed?: boolean;
 }
 
-async function* useMailbox<Item>(
-  settings: Settings,
-  { password }: Access,
-  work: (client: ImapFlow, mailbox: MailboxObject) => AsyncIterable<Item>,
-): AsyncIterable<Item> {
+interface Session {
+  readonly mailbox: MailboxObject;
+  /** The mails in the range, sorted, or undefined if the server cannot hand out one of them. */
+  fetch(range: Range, query: FetchQueryObject): Promise<FetchMessageObject[] | undefined>;
+  /** Only their UIDs, for which the server need not open them. */
+  list(range: Range): Promise<FetchMessageObject[]>;
+}
+
+/** Of UIDs, or of sequence numbers. */
+type Range = { readonly uid: string } | { readonly seq: string };
+
+async function createClient(settings: Settings, password: string): Promise<ImapFlow> {
   const { ImapFlow } = await import('imapflow');
   const client = new ImapFlow({
     host: settings.host,
@@ -82,9 +95,37 @@ async function* useMailbox<Item>(
   });
   // The command that is under way fails with the same error.
   client.on('error', () => undefined);
-  try {
+  return client;
+}
+
+async function* useMailbox<Item>(
+  settings: Settings,
+  { password }: Access,
+  work: (session: Session) => AsyncIterable<Item>,
+): AsyncIterable<Item> {
+  let client = await createClient(settings, password);
+  async function open(): Promise<MailboxObject> {
     await client.connect();
-    yield* work(client, await client.mailboxOpen(settings.mailFolder, { readOnly: true }));
+    return client.mailboxOpen(settings.mailFolder, { readOnly: true });
+  }
+  async function list(range: Range, query: FetchQueryObject = { uid: true }) {
+    const isUid = 'uid' in range;
+    const mails = await client.fetchAll(isUid ? range.uid : range.seq, query, { uid: isUid });
+    return mails.sort((a, b) => a.uid - b.uid);
+  }
+  try {
+    const mailbox = await open();
+    const fetch: Session['fetch'] = (range, query) =>
+      list(range, query).catch(async (error: ImapError) => {
+        if (error.responseStatus === 'NO') return undefined;
+        // Dovecot ends the session in place of a NO, and says why.
+        if (!client.byeReason?.startsWith('FETCH failed')) throw error;
+        client.close();
+        client = await createClient(settings, password);
+        if ((await open()).uidValidity !== mailbox.uidValidity) throw error;
+        return undefined;
+      });
+    yield* work({ mailbox, fetch, list });
   } catch (error) {
     throw explainServerFailure(error, { ...settings, password }, (cause: ImapError) => ({
       text: cause.responseText ?? cause.message,
@@ -109,60 +150,96 @@ async function readOrigin(mail: FetchMessageObject): Promise<MailOrigin & { subj
   }
 }
 
+/** A mail that the server withholds has no `headers`. */
+async function fetchHeaders(session: Session, range: Range): Promise<FetchMessageObject[]> {
+  const together = await session.fetch(range, HEADERS);
+  if (together !== undefined) return together;
+  const mails = await session.list(range);
+  if (mails.length === 1) return mails;
+  const single: FetchMessageObject[] = [];
+  for (const mail of mails)
+    single.push(...((await session.fetch({ uid: String(mail.uid) }, HEADERS)) ?? [mail]));
+  return single;
+}
+
+const WITHHELD = new ExplainedError('NOT_READY', explain('errors.inbox.mailWithheld'));
+
 /** The body of a mail that is not trusted is never downloaded. */
 async function readMail(
-  client: ImapFlow,
+  session: Session,
   mail: FetchMessageObject,
   settings: Settings,
 ): Promise<DeliveredFile[]> {
+  if (mail.headers === undefined) return [{ name: `UID ${mail.uid}`, error: WITHHELD }];
   const origin = await readOrigin(mail);
   const { sender, distrust, isStranger } = judgeSender(origin, settings);
   if (distrust !== undefined) return [{ name: sender, sender, distrust, isStranger }];
   // The inbox shows only what follows the last slash of a name.
   const name = origin.subject.replaceAll('/', '∕').slice(0, MAX_SUBJECT_CHARS).trim() || sender;
   // Its UID would change when the server renumbers its mails.
-  const hash = createHash('sha256').update(mail.headers ?? '');
+  const hash = createHash('sha256').update(mail.headers);
   const id = `${hash.digest('base64url')} ${mail.size}`;
   if ((mail.size ?? 0) > MAX_DELIVERY_BYTES)
     return [{ name, sender, id, error: refuseSize(MAX_DELIVERY_BYTES) }];
-  const [fetched] = await client.fetchAll(String(mail.uid), { source: true }, { uid: true });
-  // Somebody has deleted the mail meanwhile.
-  if (fetched?.source === undefined) return [];
+  const [fetched] = (await session.fetch({ uid: String(mail.uid) }, { source: true })) ?? [];
+  // If somebody has deleted the mail meanwhile, the next fetch finds that out.
+  if (fetched?.source === undefined) return [{ name, sender, id, error: WITHHELD }];
   const files = await listMailFiles({ name, bytes: fetched.source });
   return files.map((file, index) => ({ ...file, sender, id: `${id} ${index}` }));
 }
 
 /** A server that renumbers its mails changes UIDVALIDITY (RFC 9051, 2.3.1.1), and all are read. */
 async function* deliverMails(
-  client: ImapFlow,
-  { uidValidity, exists }: MailboxObject,
+  session: Session,
   { settings, access }: { readonly settings: Settings; readonly access: Access },
 ): AsyncIterable<Delivery> {
+  const { uidValidity, exists } = session.mailbox;
   if (exists === 0) return;
-  const [validity, marked] = access.readMark(MARK)?.split(' ') ?? [];
-  const newest = (await client.fetchAll('*', { uid: true })).at(-1)?.uid ?? 0;
-  let [last, span] = [validity === String(uidValidity) ? Number(marked) : 0, BATCH_MAILS];
+  const [validity, ...marked] = access.readMark(MARK)?.split(' ') ?? [];
+  let [last = 0, ...earlier] = validity === String(uidValidity) ? marked.map(Number) : [];
+  const withheld = new Set(earlier);
+  function deliver(uid: number, files: DeliveredFile[]): Delivery {
+    const isWithheld = files.some((file) => 'error' in file && file.error === WITHHELD);
+    const needsRetry = isWithheld && withheld.has(uid);
+    if (isWithheld) withheld.add(uid);
+    else withheld.delete(uid);
+    if (withheld.size > MAX_WITHHELD_MAILS) {
+      const why = explain('errors.inbox.mailsWithheld', { max: MAX_WITHHELD_MAILS });
+      throw new ExplainedError('NOT_READY', why);
+    }
+    last = Math.max(last, uid);
+    const value = [uidValidity, last, ...withheld].join(' ');
+    return { files, mark: { key: MARK, value }, needsRetry };
+  }
+  for (const uid of earlier) {
+    const [mail] = await fetchHeaders(session, { uid: String(uid) });
+    yield deliver(uid, mail === undefined ? [] : await readMail(session, mail, settings));
+  }
+  const newest = (await session.list({ seq: '*' })).at(-1)?.uid ?? 0;
+  let span = BATCH_MAILS;
   while (last < newest) {
     const end = Math.min(last + span, newest);
-    const mails = await client.fetchAll(`${last + 1}:${end}`, HEADERS, { uid: true });
-    for (const mail of mails.sort((a, b) => a.uid - b.uid)) {
-      const mark = { key: MARK, value: `${uidValidity} ${mail.uid}` };
-      yield { files: await readMail(client, mail, settings), mark };
-    }
+    const mails = await fetchHeaders(session, { uid: `${last + 1}:${end}` });
+    for (const mail of mails) yield deliver(mail.uid, await readMail(session, mail, settings));
     // UIDs can have large gaps.
     [last, span] = [end, mails.length === 0 ? 2 * span : BATCH_MAILS];
   }
 }
 
 async function* describeMailbox(
-  client: ImapFlow,
-  { exists }: MailboxObject,
+  session: Session,
   { settings, access }: { readonly settings: Settings; readonly access: Access },
 ): AsyncIterable<Explanation> {
+  const { exists } = session.mailbox;
   yield explain('errors.inbox.mailsFound', { count: exists });
   const range = `${Math.max(1, exists - SURVEYED_MAILS + 1)}:*`;
-  const mails = exists === 0 ? [] : await client.fetchAll(range, HEADERS);
-  const origins = await Promise.all(mails.sort((a, b) => b.uid - a.uid).map(readOrigin));
+  const mails = exists === 0 ? [] : await fetchHeaders(session, { seq: range });
+  const origins = await Promise.all(
+    mails
+      .filter(({ headers }) => headers)
+      .reverse()
+      .map(readOrigin),
+  );
   if (!settings.isClosed) {
     const { server, flaw } = surveyProvider(origins, settings.authServer);
     const unsuitable = flaw && explain('errors.inbox.unsuitable', { flaw });
@@ -184,12 +261,8 @@ export const MAILBOX: SourceKind<Settings> = {
   describe: (settings) => `${settings.user} (${settings.host})/${settings.mailFolder}`,
   probe: (settings, access) =>
     Array.fromAsync(
-      useMailbox(settings, access, (client, mailbox) =>
-        describeMailbox(client, mailbox, { settings, access }),
-      ),
+      useMailbox(settings, access, (session) => describeMailbox(session, { settings, access })),
     ),
   deliver: (settings, access) =>
-    useMailbox(settings, access, (client, mailbox) =>
-      deliverMails(client, mailbox, { settings, access }),
-    ),
+    useMailbox(settings, access, (session) => deliverMails(session, { settings, access })),
 };

@@ -104,5 +104,8 @@ export function loadCopy(register: Register, id: number): { name: string; bytes:
   const file = requireFile(register, id);
   if (!hasCopy(register, file))
     throw new ExplainedError('NOT_FOUND', explain('errors.inbox.noFile'));
-  return { name: posix.basename(file.name), bytes: readCopy(register, file) };
+  const bytes = readCopy(register, file);
+  if (bytes === undefined)
+    throw new ExplainedError('NOT_FOUND', explain('errors.inbox.copyDamaged'));
+  return { name: posix.basename(file.name), bytes };
 }

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { ProtocolError } from '../../../core/src/errors.js';
 import { MAX_INTERVAL_FILE_BYTES } from '../../../core/src/limits.js';
 import { readBytes } from '../../../formats/src/files/read.js';
 import { explain } from '../../../messages/src/explanation.js';
@@ -79,6 +80,9 @@ export interface InboxFile {
 /** A copy and a file's name are kept for this many whole months after the one of its arrival. */
 const INBOX_MONTHS = 3;
 
+/** SQL for a booked export. Its copy is never imported, and only shows which files are its cuts. */
+export const IS_BOOKED = "state = 'imported' AND kind = 'bank'";
+
 const FORGET = `UPDATE inbox_files
   SET name = '', sender = iif(unapprovedImport, sender, ''), reason = NULL, copyBytes = 0,
     startBytes = NULL, startHash = NULL`;
@@ -127,8 +131,18 @@ export const locateCopy = ({ dir }: Register, { digest }: Pick<InboxFile, 'diges
 export const hasCopy = (register: Register, file: InboxFile): boolean =>
   file.copyBytes > 0 && existsSync(locateCopy(register, file));
 
-export const readCopy = (register: Register, file: InboxFile): Uint8Array =>
-  readBytes(locateCopy(register, file), MAX_INTERVAL_FILE_BYTES);
+/** Undefined if the copy is missing, unreadable, or no longer has the file's hash. */
+export function readCopy(register: Register, file: InboxFile): Uint8Array | undefined {
+  if (!hasCopy(register, file)) return undefined;
+  try {
+    const bytes = readBytes(locateCopy(register, file), MAX_INTERVAL_FILE_BYTES);
+    const hash = createHash('sha256').update(bytes).digest();
+    return file.hash !== undefined && hash.equals(file.hash) ? bytes : undefined;
+  } catch (error) {
+    if (error instanceof ProtocolError) return undefined;
+    throw error;
+  }
+}
 
 /**
  * Inside the transaction of an erasure. Forgets the names of all settled files, and the other files
@@ -136,7 +150,7 @@ export const readCopy = (register: Register, file: InboxFile): Uint8Array =>
  */
 export function forgetFiles(register: Register, isConcerned: (file: InboxFile) => boolean): void {
   const why = JSON.stringify(explain('errors.inbox.erasedValues'));
-  const isOpen = "(state = 'waiting' OR copyBytes > 0)";
+  const isOpen = `(state = 'waiting' OR (copyBytes > 0 AND NOT (${IS_BOOKED})))`;
   register.run("DELETE FROM inbox_files WHERE kind = 'sender' AND state != 'waiting'");
   register.run(`${FORGET} WHERE name != '' AND NOT ${isOpen}`);
   for (const file of register.all<InboxFile>(`SELECT * FROM inbox_files WHERE ${isOpen}`))
