@@ -171,12 +171,13 @@ export class BackupFollower {
       if (report.code !== before)
         this.#log?.warn({ code: report.code, error: report.message }, 'the backup failed');
     }
+    if (this.#log === undefined) return;
     for (const damage of listDamage(this.#dataDir)) {
       const { subject, foundMs } = damage;
       if (foundMs <= (this.#loggedMs.get(subject) ?? this.#startMs)) continue;
       this.#loggedMs.set(subject, foundMs);
       const error = explainDamage(damage).map(formatEnglish).join(' ');
-      if (error !== '') this.#log?.warn({ subject, error }, 'stored data were damaged');
+      if (error !== '') this.#log.warn({ subject, error }, 'stored data were damaged');
     }
   }
 }
