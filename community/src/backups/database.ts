@@ -5,7 +5,7 @@ import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 
 import { relative } from 'node:path';
 import { present } from '../../../core/src/assert.js';
 import type { Chunks } from '../../../node/src/backup/chunks.js';
-import { type StoredFile } from '../../../node/src/backup/manifest.js';
+import type { StoredFile } from '../../../node/src/backup/manifest.js';
 import { hashContent } from '../../../platform/src/fileGroup.js';
 import { refuseDamaged } from '../register/checksums.js';
 import { locateRegister, type Register } from '../register/database.js';
