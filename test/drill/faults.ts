@@ -12,7 +12,7 @@ export const FAULTS: Readonly<Record<string, readonly [sound: RegExp, broken: st
   'clock-ahead': [/return this.#needs.maxClockJumpDays !== void 0/, 'return false'],
   'silent-meter': [/"squaresGaps",\n/, '\n'],
   'restore-blocks-billing': [/billing_adopt: defineAction/, 'billing_none: defineAction'],
-  'payout-after-restore': [/(await replayLogs\(.*, )logs\)/, '$1[])'],
+  'payout-after-restore': [/logs(\.map\(\(chain\) => \(after\) => readLog)/, '[]$1'],
   'failed-but-booked': [/listFolders\d*\(keyFolder\).flatMap\(readFolder\d*\)/, '[]'],
   'four-need-the-centre': [/(hear\(peer\) \{)(\s+const \{ key, address \})/, '$1 return;$2'],
   'ready-while-halted': [/= port\d*.unready\(\)/, '= void 0'],
