@@ -246,7 +246,8 @@ test('the watch finds a missing page in the background, while blocks go on', asy
   await node.options.kv.write([{ key: formatPageKey(findSettled(node).leaf.serial, 1) }], false);
   fire(200);
   assert.match(found.join(), /page 1 of sheet \d+ is missing or damaged$/);
-  assert.deepEqual([waiting, node.fatal], [[], []]);
+  // It goes on, because the backup's check may repair the page.
+  assert.deepEqual([waiting.length, node.fatal], [1, []]);
 });
 
 test('an expired sheet stays provable for the recent heights, and is then deleted', async (t) => {
