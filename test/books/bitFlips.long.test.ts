@@ -27,7 +27,7 @@ import { readOwnGenesis } from '../../node/src/process/genesisFile.js';
 import { hashContent } from '../../platform/src/fileGroup.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { listRuns } from '../seed.js';
-import { flipBit, RottenSite } from './rottenSite.js';
+import { flipBit, DamagedSite } from './damagedSite.js';
 
 /** A kind is drawn first, because most files are chunks of the backup. */
 const KINDS = [
@@ -47,12 +47,12 @@ const NODE_FILES = ['genesis.json', 'keys/node.json', 'password', 'register/eras
 const UNREAD = /\/(LOG|LOG\.old|\w+\.lock.*)$/;
 
 const clock = new SharedClock();
-const rotten = await RottenSite.create((ms) => clock.setAhead(ms - readRealMs()));
-const site = new TestConsole(rotten.dir, formatLocalUrl(loadOptions(rotten.config)));
-afterEach(() => site.halt('SIGKILL').then(() => rotten.stop()));
-after(rotten.remove);
-const options = loadOptions(rotten.config);
-const client = openClient({ config: rotten.config });
+const community = await DamagedSite.create((ms) => clock.setAhead(ms - readRealMs()));
+const site = new TestConsole(community.dir, formatLocalUrl(loadOptions(community.config)));
+afterEach(() => site.halt('SIGKILL').then(() => community.stop()));
+after(community.remove);
+const options = loadOptions(community.config);
+const client = openClient({ config: community.config });
 const genesis = readOwnGenesis(options);
 
 /** Of the rows that no later day changes. */
@@ -75,7 +75,7 @@ const listInvoices = (register: Register): string[] =>
   listDocuments(register).map(({ document }) => `${document.number} ${document.grossCents}`);
 
 const readFiles = (dir: string): string[] => {
-  const sources = rotten.listFiles().filter((path) => path.includes('/register/sources/'));
+  const sources = community.listFiles().filter((path) => path.includes('/register/sources/'));
   const names = [...NODE_FILES, ...sources.map((path) => path.replace('community/', ''))];
   return names.map((name) => hashContent(readFileSync(join(dir, name))));
 };
@@ -87,8 +87,8 @@ async function readTip() {
 }
 
 function listReports(): string[] {
-  const problem = findBackupProblem(rotten.dataDir)?.kind;
-  const found = listDamage(rotten.dataDir).map(({ subject, remaining }) =>
+  const problem = findBackupProblem(community.dataDir)?.kind;
+  const found = listDamage(community.dataDir).map(({ subject, remaining }) =>
     remaining.length > 0 ? subject : `${subject} repaired`,
   );
   return problem === 'registerDamaged' ? [...found, 'register'] : found;
@@ -105,7 +105,7 @@ async function passDay(trace: string[]) {
       await site.start();
     }
     const tip = await readTip().catch(() => undefined);
-    const { checkedMs = 0 } = findState(rotten.dataDir, 'saved') ?? {};
+    const { checkedMs = 0 } = findState(community.dataDir, 'saved') ?? {};
     const isChecked = checkedMs >= dayMs || listReports().includes('register');
     return isChecked && (tip?.timeMs ?? 0) >= dayMs && tip;
   });
@@ -122,7 +122,7 @@ const attempt = (work: () => Promise<unknown>): Promise<boolean> =>
   );
 
 const addNamed = (name: string) =>
-  useRegister(rotten.dir, (register) => register.transact(() => addMember(register, { name })));
+  useRegister(community.dir, (register) => register.transact(() => addMember(register, { name })));
 
 async function closeMay(): Promise<void> {
   await site.signIn();
@@ -130,16 +130,16 @@ async function closeMay(): Promise<void> {
 }
 
 async function play(random: Random, trace: string[]): Promise<void> {
-  await rotten.rewind();
+  await community.rewind();
   await site.start();
   await addNamed('Before');
   let tip = random.below(2) === 0 ? await passDay(trace) : await readTip();
-  const [rows, files] = [readLastingRows(rotten.dir), readFiles(rotten.dir)];
-  let invoices = await useRegister(rotten.dir, listInvoices);
-  const lasting = rotten.listFiles().filter((path) => !PASSING.test(path));
+  const [rows, files] = [readLastingRows(community.dir), readFiles(community.dir)];
+  let invoices = await useRegister(community.dir, listInvoices);
+  const lasting = community.listFiles().filter((path) => !PASSING.test(path));
   const kinds = KINDS.map((kind) => lasting.filter((path) => kind.test(path)));
   const name = random.pick(random.pick(kinds.filter(({ length }) => length > 0)));
-  const path = join(rotten.root, name);
+  const path = join(community.root, name);
   const [at, bit] = [random.below(2 ** 30) % statSync(path).size, random.below(8)];
   trace.push(`${name} at ${at}, bit ${bit}`);
   flipBit(path, at, bit);
@@ -158,32 +158,32 @@ async function play(random: Random, trace: string[]): Promise<void> {
     }
     await attempt(() => addNamed(`Day ${day}`));
     if (day === billingDay && (await attempt(closeMay)))
-      invoices = await useRegister(rotten.dir, listInvoices);
+      invoices = await useRegister(community.dir, listInvoices);
   }
   await site.halt();
   trace.push([...seen].join(', ') || 'no report');
   const reports = listReports();
-  const problem = findBackupProblem(rotten.dataDir)?.kind;
+  const problem = findBackupProblem(community.dataDir)?.kind;
   assert.equal(problem, reports.includes('register') ? 'registerDamaged' : undefined);
 
   // What is not reported as damaged must be sound.
-  if (!reports.includes('register')) assert.equal(readLastingRows(rotten.dir), rows);
-  assert.deepEqual(readFiles(rotten.dir), files);
+  if (!reports.includes('register')) assert.equal(readLastingRows(community.dir), rows);
+  assert.deepEqual(readFiles(community.dir), files);
   if (!reports.includes('store'))
-    assert.equal(await inspectStore(rotten.dataDir, { genesis }), undefined);
+    assert.equal(await inspectStore(community.dataDir, { genesis }), undefined);
   const isStillFlipped = flipped && existsSync(path) && readFileSync(path).equals(flipped);
   assert.ok(seen.size > 0 || !isStillFlipped || UNREAD.test(name), 'the flip went unnoticed');
 
-  const restored = join(rotten.root, 'restored');
-  await restoreCommunity(rotten.usb, restored, { keys: readRecoveryCode(rotten.code) });
+  const restored = join(community.root, 'restored');
+  await restoreCommunity(community.usb, restored, { keys: readRecoveryCode(community.code) });
   assert.equal(await inspectStore(join(restored, 'data'), { genesis }), undefined);
   assert.deepEqual([readLastingRows(restored), readFiles(restored)], [rows, files]);
   rmSync(restored, { recursive: true });
-  await rotten.restore();
-  const block = await rotten.site.office.client.call('chain_block', { height: tip.height });
+  await community.restore();
+  const block = await community.site.office.client.call('chain_block', { height: tip.height });
   assert.equal(block.hash, tip.hash);
   assert.ok(invoices.length >= 20);
-  assert.deepEqual(listInvoices(rotten.site.register).slice(0, invoices.length), invoices);
+  assert.deepEqual(listInvoices(community.site.register).slice(0, invoices.length), invoices);
 }
 
 for (const { seed, count } of listRuns(Number(process.env.BUSBAR_FLIPS ?? 8)))

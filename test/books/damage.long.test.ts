@@ -44,26 +44,26 @@ import { examine } from '../../operator/src/doctor/examine.js';
 import { readRealMs } from '../support/followClock.js';
 import { setClock } from './site.js';
 import { until } from '../support/until.js';
-import { APRIL, flipBit, RottenSite } from './rottenSite.js';
+import { APRIL, flipBit, DamagedSite } from './damagedSite.js';
 
-const rotten = await RottenSite.create();
-after(() => rotten.stop().then(rotten.remove));
-beforeEach(() => rotten.rewind());
-const { config, dataDir, dir, root } = rotten;
+const community = await DamagedSite.create();
+after(() => community.stop().then(community.remove));
+beforeEach(() => community.rewind());
+const { config, dataDir, dir, root } = community;
 const genesis = readOwnGenesis(loadOptions(config));
 const store = join(dataDir, 'store');
 const database = join(dir, 'register', 'register.db');
 const april = join(dir, 'register', 'sources', hashContent(Buffer.from(APRIL)));
 
-const backUpNow = () => rotten.site.call('backups_create', {});
-const readHeight = async () => BigInt((await rotten.readStatus()).height.final);
+const backUpNow = () => community.site.call('backups_create', {});
+const readHeight = async () => BigInt((await community.readStatus()).height.final);
 const readStoredHeight = (at = dataDir) => withStore(at, async (opened) => opened.tip()?.height);
 const listInStore = (form: RegExp): string[] =>
   readdirSync(store)
     .filter((name) => form.test(name))
     .map((name) => join(store, name));
 const readReport = (): string =>
-  rotten
+  community
     .listFindings()
     .flatMap(({ why }) => why.map(formatEnglish))
     .join(' ');
@@ -72,7 +72,7 @@ const askDoctor = (): string =>
     .map(({ what }) => what)
     .join(' ');
 const listAttention = async (): Promise<string[]> =>
-  (await rotten.site.call('attention', {})).map(({ kind }) => kind);
+  (await community.site.call('attention', {})).map(({ kind }) => kind);
 
 /** Starts the node, and damages a record of the state in the table that this start writes. */
 async function startWithDamagedLeaf(): Promise<void> {
@@ -84,7 +84,7 @@ async function startWithDamagedLeaf(): Promise<void> {
   await kv.write([{ key, value }], true);
   await kv.close();
   const old = listInStore(/\.ldb$/);
-  await rotten.start();
+  await community.start();
   const [table = assert.fail()] = listInStore(/\.ldb$/).filter((one) => !old.includes(one));
   await until('the first check', () => !existsSync(join(dataDir, 'tables-unchecked')));
   // A record's checksum does not compress.
@@ -110,47 +110,47 @@ test('a damaged record of the state is kept out of the backup, and written again
   await backUpNow();
   assert.ok((await listAttention()).includes('repaired'));
   const height = await readHeight();
-  await rotten.stop();
+  await community.stop();
   assert.match(askDoctor(), /have been repaired/);
   assert.equal(await inspectStore(dataDir, { genesis }), undefined);
-  await rotten.restore();
+  await community.restore();
   assert.ok((await readHeight()) >= height);
 });
 
 test('the daily watch repairs the state without a backup to alert it', async () => {
   await startWithDamagedLeaf();
-  await rotten.skipDay();
+  await community.skipDay();
   await until('the repair', () => /have been repaired/.test(readReport()));
 });
 
-test('a table that rots after its backup is written again from it', async () => {
-  await rotten.start();
+test('a table that is damaged after its backup is written again from it', async () => {
+  await community.start();
   await backUpNow();
   const [table = assert.fail()] = listInStore(/\.ldb$/);
   const sound = readFileSync(table);
   flipBit(table, 100);
-  await rotten.passDay();
+  await community.passDay();
   assert.deepEqual(readFileSync(table), sound);
   assert.match(readReport(), /have been repaired/);
 });
 
 for (const name of [/^MANIFEST/, /^CURRENT$/])
   test(`a damaged ${name.source} leaves the sound copy, and a start rebuilds`, async () => {
-    await rotten.start();
+    await community.start();
     flipBit(listInStore(name)[0] ?? '', 12);
-    for (let day = 0; day < 2; day++) await rotten.passDay();
-    await backUpCommunity(rotten.site.office);
+    for (let day = 0; day < 2; day++) await community.passDay();
+    await backUpCommunity(community.site.office);
     await until('the report', async () => (await listAttention()).includes('degraded'));
     assert.ok((await listAttention()).includes('damage'));
-    await assert.rejects(rotten.site.call('backups_download', {}), { code: 'STORE_DAMAGED' });
+    await assert.rejects(community.site.call('backups_download', {}), { code: 'STORE_DAMAGED' });
     const height = await readHeight();
-    await rotten.stop();
+    await community.stop();
     assert.match(askDoctor(), /are damaged .* restart Busbar/);
-    await rotten.start();
+    await community.start();
     assert.ok((await readHeight()) >= height);
-    assert.deepEqual((await rotten.readStatus()).degraded, []);
+    assert.deepEqual((await community.readStatus()).degraded, []);
     assert.match(readReport(), /^[^(]*have been repaired[^(]*$/);
-    for (let day = 0; day < 8; day++) await rotten.passDay();
+    for (let day = 0; day < 8; day++) await community.passDay();
     assert.ok(!existsSync(join(dataDir, 'before-rebuild')));
   });
 
@@ -159,31 +159,31 @@ test('points that verify nothing do not replace the last sound copy', async () =
   await spoilRecord(heightKey(SPACE.block, 2n));
   for (let i = 0; i < 3; i++)
     await useRegister(dir, (register) => backUpCommunity({ config, register }));
-  await rotten.restore();
-  await rotten.stop();
+  await community.restore();
+  await community.stop();
   assert.equal(await inspectStore(dataDir, { genesis, height: height ?? 0n }), undefined);
 });
 
 test("a start gets back the blocks that the end of LevelDB's log has lost", async () => {
-  await rotten.start();
-  await rotten.skipDay();
+  await community.start();
+  await community.skipDay();
   const height = await readHeight();
-  await rotten.stop();
+  await community.stop();
   flipBit(listInStore(/\.log$/)[0] ?? '', 20);
-  await rotten.start();
+  await community.start();
   assert.ok((await readHeight()) >= height);
   assert.match(readReport(), /have been repaired/);
 });
 
 test('without a backup, a start rebuilds the state from the blocks, and loses none', async () => {
-  rmSync(rotten.usb, { recursive: true });
+  rmSync(community.usb, { recursive: true });
   await spoilState();
-  await rotten.start();
+  await community.start();
   assert.match(readReport(), /have been repaired/);
-  await rotten.stop();
+  await community.stop();
   await spoilRecord(heightKey(SPACE.block, 2n));
   const height = await readStoredHeight();
-  await assert.rejects(rotten.start(), { code: 'STORE_DAMAGED', message: /Delete nothing/ });
+  await assert.rejects(community.start(), { code: 'STORE_DAMAGED', message: /Delete nothing/ });
   assert.equal(await readStoredHeight(), height);
 });
 
@@ -191,23 +191,23 @@ test('a restore rebuilds the state where every copy of an older backup is damage
   const height = (await readStoredHeight()) ?? 0n;
   await spoilState();
   await useRegister(dir, (register) => backUpCommunity({ config, register }));
-  const [chain = ''] = await listChains(rotten.repository);
+  const [chain = ''] = await listChains(community.repository);
   const [, ...older] = await listStoreCopies(chain);
   for (const { path } of [...older, ...(await listSegments(chain))]) rmSync(path);
   const file = join(root, 'old.backup');
   await useStoreFiles(dataDir, (blocks) =>
     writePack(file, [...gatherNodeFiles(config, undefined), ...blocks]),
   );
-  await rotten.restore();
-  await rotten.stop();
+  await community.restore();
+  await community.stop();
   assert.equal(await inspectStore(dataDir, { genesis, height }), undefined);
-  rmSync(rotten.usb, { recursive: true });
+  rmSync(community.usb, { recursive: true });
   await restoreBackup(file, join(root, 'from-file'), async () => undefined);
   assert.equal(await inspectStore(join(root, 'from-file', 'data'), { genesis, height }), undefined);
 });
 
 test('a damaged imported file is repaired before its group is stored, and daily', async () => {
-  const { register } = await rotten.start();
+  const { register } = await community.start();
   flipBit(april, 5000);
   register.transact(() => {
     for (let i = 0; i < 512; i++) {
@@ -219,29 +219,29 @@ test('a damaged imported file is repaired before its group is stored, and daily'
       storeSourceFile(register, hash, bytes);
     }
   });
-  await saveContinuous(rotten.site.office, { what: 'changes' });
+  await saveContinuous(community.site.office, { what: 'changes' });
   assert.equal(readFileSync(april, 'utf8'), APRIL);
   for (const spoil of [() => flipBit(april, 6000), () => rmSync(april)]) {
     spoil();
-    await rotten.passDay();
+    await community.passDay();
     assert.equal(readFileSync(april, 'utf8'), APRIL);
   }
   assert.match(readReport(), /copy of 3 imported files was damaged, and has been repaired/);
 });
 
 test('one that no backup has is reported, also after a restore, until it is imported', async () => {
-  await rotten.start();
+  await community.start();
   const text = APRIL.replace('0,110', '0,111');
-  await rotten.importFile('corrected.csv', text);
+  await community.importFile('corrected.csv', text);
   const copy = join(dir, 'register', 'sources', hashContent(Buffer.from(text)));
   flipBit(copy, 5000);
   await backUpNow();
   assert.match(readReport(), /no backup has a sound one: \S*corrected\.csv\./);
   assert.ok((await listAttention()).includes('damage'));
-  await rotten.restore();
+  await community.restore();
   assert.ok(!existsSync(copy));
   assert.match(readReport(), /no backup has a sound one/);
-  const imports = await rotten.importFile('corrected.csv', text);
+  const imports = await community.importFile('corrected.csv', text);
   assert.ok(imports[0]?.notes.some(({ reason }) => reason === 'errors.damage.copyRepaired'));
   assert.equal(readFileSync(copy, 'utf8'), text);
   assert.match(readReport(), /^The stored copy of 1 imported file was damaged[^:]*$/);
@@ -259,56 +259,56 @@ function findInFile(path: string, text: string): number[] {
 }
 
 test('a damaged row reaches neither the backup nor the neighbours', async () => {
-  await rotten.start();
+  await community.start();
   await backUpNow();
   for (const at of findInFile(database, 'Side Road 7a')) flipBit(database, at + 10);
   await assert.rejects(backUpNow(), { code: 'BACKUP_FAILING', message: /register is damaged/ });
   const copy = useRegister(dir, (register) => updateCopy(register, openCopyFiles(dataDir), {}));
   await assert.rejects(copy, { message: /checksum of members/ });
-  const change = rotten.site.call('members_save', { details: { name: 'Later' } });
+  const change = community.site.call('members_save', { details: { name: 'Later' } });
   await assert.rejects(change, { code: 'BACKUP_FAILING', message: /would be lost/ });
-  await rotten.restore();
-  assert.equal(listMembers(rotten.site.register)[6]?.address, 'Side Road 7a');
+  await community.restore();
+  assert.equal(listMembers(community.site.register)[6]?.address, 'Side Road 7a');
 });
 
 for (const at of [18, 47])
   test(`damage to byte ${at} of the register's header does not reach the backup`, async () => {
-    const { register, office } = await rotten.start();
+    const { register, office } = await community.start();
     await backUpNow();
     register.emptyLog();
     flipBit(database, at);
     await assert.rejects(saveContinuous(office, { what: 'changes' }), /register is damaged/);
-    await rotten.restore();
-    rotten.addMember('Later');
+    await community.restore();
+    community.addMember('Later');
   });
 
 test('a restore passes over a register that a damaged page has reached', async () => {
-  const { register, office } = await rotten.start();
+  const { register, office } = await community.start();
   await backUpNow();
-  rotten.addMember('First');
+  community.addMember('First');
   await saveContinuous(office, { what: 'changes' });
   // As if a page with a flipped bit had been read, changed and written to the log.
   register.exec("UPDATE checksums SET sum = sum + 1 WHERE name = 'members'");
   await saveContinuous(office, { what: 'changes' });
-  await rotten.restore();
+  await community.restore();
   await backUpNow();
 });
 
 test("a damaged frame of the register's log costs the backup no later change", async () => {
-  const { office } = await rotten.start();
+  const { office } = await community.start();
   await backUpNow();
-  rotten.addMember('First');
+  community.addMember('First');
   await saveContinuous(office, { what: 'changes' });
   // The salt in the header of the first frame, which only a recovery reads.
   flipBit(`${database}-wal`, 32 + 8);
-  rotten.addMember('Second');
+  community.addMember('Second');
   await saveContinuous(office, { what: 'changes' });
-  await rotten.restore();
-  assert.equal(listMembers(rotten.site.register).at(-1)?.name, 'Second');
+  await community.restore();
+  assert.equal(listMembers(community.site.register).at(-1)?.name, 'Second');
 });
 
 test('a damaged index of the register is built again', async () => {
-  const { register } = await rotten.start();
+  const { register } = await community.start();
   await backUpNow();
   const sql = "SELECT rootpage FROM sqlite_schema WHERE name = 'points_by_point'";
   const page = register.get<{ rootpage: number }>(sql)?.rootpage ?? 0;
@@ -319,15 +319,15 @@ test('a damaged index of the register is built again', async () => {
 });
 
 test("the node's own files are repaired from the backup, or from memory", async () => {
-  await rotten.start();
+  await community.start();
   await backUpNow();
   const names = ['node.toml', 'genesis.json', 'keys/node.json', 'password', 'tokens.json'];
   for (const name of [...names, 'register/erasures.txt']) {
     const sound = readFileSync(join(dir, name));
     flipBit(join(dir, name), sound.length >> 1);
-    await saveContinuous(rotten.site.office, { what: 'due' });
+    await saveContinuous(community.site.office, { what: 'due' });
     assert.deepEqual(readFileSync(join(dir, name)), sound, name);
-    await saveContinuous(rotten.site.office, { what: 'due' });
+    await saveContinuous(community.site.office, { what: 'due' });
   }
   for (const name of ['key', 'claim'] as const) {
     const [path, sound] = [join(dataDir, `backup-${name}.json`), findState(dataDir, name)];
@@ -347,16 +347,19 @@ test("the node's own files are repaired from the backup, or from memory", async 
 });
 
 test("the backup's lock and owner are repaired, and another owner is respected", async () => {
-  await rotten.start();
-  const lock = join(rotten.repository, 'lock');
+  await community.start();
+  const lock = join(community.repository, 'lock');
   const sound = readFileSync(lock);
   flipBit(lock, 200);
   await until('the lock', () => readFileSync(lock).equals(sound) && readReport() !== '');
-  const owner = join(rotten.repository, 'owner');
+  const owner = join(community.repository, 'owner');
   flipBit(owner, 20);
   await backUpNow();
-  assert.deepEqual(listBackups(rotten.site.office).continuous.damage, { files: 2, lostPoints: 0 });
-  mkdirSync(join(rotten.repository, 'chain', '0'.repeat(16)));
+  assert.deepEqual(listBackups(community.site.office).continuous.damage, {
+    files: 2,
+    lostPoints: 0,
+  });
+  mkdirSync(join(community.repository, 'chain', '0'.repeat(16)));
   writeFileSync(owner, `busbar backups 1 ${'0'.repeat(16)}\n`);
   await assert.rejects(backUpNow(), { message: /another machine/ });
 });
@@ -370,7 +373,7 @@ test('after damage has made LevelDB abort a start, the next start rebuilds the s
   flipBit(table, readFileSync(table).indexOf(Uint8Array.of(0, 9)) + 1, 3);
   const args = [PROGRAM, 'start', '--dir', dir];
   assert.equal(spawnSync(process.execPath, args, { timeout: 60_000 }).signal, 'SIGABRT');
-  await rotten.start();
+  await community.start();
   assert.match(readReport(), /have been repaired/);
 });
 
@@ -395,7 +398,7 @@ test('with a damaged old record, a whole backup is written, but replaces no file
   await assert.rejects(save(), { code: 'STORE_DAMAGED' });
 });
 
-test('doctor names a file that rots during a stop, and a start repairs it', async (t) => {
+test('doctor names a file that is damaged during a stop, and a start repairs it', async (t) => {
   const path = join(dir, 'genesis.json');
   const sound = readFileSync(path);
   flipBit(path, sound.indexOf('"Test"') + 2);
@@ -413,6 +416,6 @@ test('doctor names a file that rots during a stop, and a start repairs it', asyn
 test('a start finishes a rebuild that was cut off between its two renames', async () => {
   const height = (await readStoredHeight()) ?? 0n;
   renameSync(store, `${store}.rebuilt`);
-  await rotten.start();
+  await community.start();
   assert.ok((await readHeight()) >= height);
 });

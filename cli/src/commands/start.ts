@@ -55,8 +55,8 @@ export function register(program: Command): void {
       const config = findConfigFiles(options);
       holdYoungGeneration();
       // The other commands start in a fraction of the time without the node.
-      const { mendNodeFiles } = await import('../../../community/src/backups/nodeFiles.js');
-      for (const file of config) mendNodeFiles(dirname(file));
+      const { repairNodeFiles } = await import('../../../community/src/backups/nodeFiles.js');
+      for (const file of config) repairNodeFiles(dirname(file));
       const { restartWithLargeHeap } = await import('../../../node/src/process/largeCommunity.js');
       restartWithLargeHeap(config);
       const cheat = process.env.BUSBAR_DEMO_CHEAT;

@@ -29,7 +29,7 @@ import { createFirstCode, readOptionalCode } from '../../../community/src/recove
 import { takeNewerCopy } from '../../../launcher/src/setup/takeCopy.js';
 import { askAnswers, askYesOrNo, canAsk, type GivenAnswers } from './questions.js';
 import { checkReach, ping } from '../../../community/src/office/reach.js';
-import { mendNodeFiles } from '../../../community/src/backups/nodeFiles.js';
+import { repairNodeFiles } from '../../../community/src/backups/nodeFiles.js';
 import { applyBackups, checkNewBackups } from './backups.js';
 import { printReport, type SetUpReport } from './report.js';
 import {
@@ -138,7 +138,7 @@ async function prepareFolder(dir: string, options: SetUpOptions): Promise<SetUpR
     return 'created';
   }
   if (options.restore !== undefined) await restore(dir, options.restore, options);
-  mendNodeFiles(dir);
+  repairNodeFiles(dir);
   if (loadOptions(config).console === undefined)
     throw new ProtocolError('CONFLICT', `${dir} holds a node without a console: use busbar start`);
   const ignored = FOUNDING.filter((name) => options[name] !== undefined).map(

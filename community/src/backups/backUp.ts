@@ -54,7 +54,7 @@ export interface DamageFinding extends Pick<Damage, 'subject' | 'foundMs'> {
   readonly why: readonly Explanation[];
 }
 
-function describeDamage(register: Register, damage: Damage): DamageFinding | undefined {
+function describeFinding(register: Register, damage: Damage): DamageFinding | undefined {
   const { subject, foundMs, remaining } = damage;
   const nameImport = (hash: string): string =>
     listSourcesOfHash(register, Buffer.from(hash, 'hex'))[0]?.name || hash;
@@ -77,7 +77,7 @@ export function listBackups({ config, register }: BackupOffice): BackupList {
   const problem = trouble && { kind: trouble.kind, why: explainProblem(folder, trouble) };
   const continuous = { bytes, checkedMs, damage, problem };
   const backups = sortBackups(points, register.now());
-  const findings = notes.flatMap((note) => describeDamage(register, note) ?? []);
+  const findings = notes.flatMap((note) => describeFinding(register, note) ?? []);
   return { folder, isOnSameDisk, backups, continuous, findings };
 }
 

@@ -8,7 +8,7 @@ import { hasRegister, useRegister } from '../office/openRegister.js';
 import { isRegisterDamage } from '../register/checksums.js';
 import type { Register } from '../register/database.js';
 import { type SaveWish, saveContinuous } from './continuous.js';
-import { mendNodeFiles } from './nodeFiles.js';
+import { repairNodeFiles } from './nodeFiles.js';
 import { CHECKING, type FollowerSetup, type WorkerReport } from './workerMessages.js';
 
 const PROGRESS_EVERY_MS = 1000;
@@ -38,7 +38,7 @@ port.on('message', async (what: SaveWish['what'] | null) => {
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
     // Opening the register reads the list of erasures, before the save could repair it.
-    if (error.code === 'FILE_FORMAT') mendNodeFiles(dir);
+    if (error.code === 'FILE_FORMAT') repairNodeFiles(dir);
     const isRegister = isRegisterDamage(error);
     if (isRegister) noteProblem(loadOptions(config).dataDir, { kind: 'registerDamaged' });
     send({

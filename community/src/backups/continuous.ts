@@ -9,7 +9,7 @@ import { isInContainer } from '../../../platform/src/container.js';
 import { recordDamage } from '../../../node/src/backup/damage.js';
 import { listPointPaths } from '../../../node/src/backup/findSource.js';
 import { findManifest, type Manifest, type StoredFile } from '../../../node/src/backup/manifest.js';
-import { stampFiles } from '../../../node/src/backup/mend.js';
+import { stampFiles } from '../../../node/src/backup/repairFiles.js';
 import { LATEST, POINT } from '../../../node/src/backup/repository.js';
 import { gatherNodeFiles } from '../../../node/src/backup/save.js';
 import { measureFolder, Saving } from '../../../node/src/backup/saving.js';
@@ -39,7 +39,7 @@ import { isDateTrusted } from '../register/trustedDate.js';
 import { isRestoreUnfinished, locateRepository, updateClaim } from './claim.js';
 import { shortenLog, storeDatabase } from './database.js';
 import { checkImported, storeImported } from './importedFiles.js';
-import { mendNodeFiles, selectSmallFiles } from './nodeFiles.js';
+import { repairNodeFiles, selectSmallFiles } from './nodeFiles.js';
 import { holdLock, listFilesBeside, recordBackup } from './register.js';
 import {
   type Backup,
@@ -321,7 +321,7 @@ export async function saveContinuous(
   // An older register must not become the folder's newest before the operator has accepted it.
   if (isRestoreUnfinished(office.register.dir))
     throw new ExplainedError('NOT_READY', explain('errors.backup.restoreUnfinished'));
-  mendNodeFiles(office.register.dir);
+  repairNodeFiles(office.register.dir);
   const { dataDir } = loadOptions(office.config);
   const locate = (): string => findState(dataDir, 'claim')?.repository ?? dataDir;
   try {

@@ -5,7 +5,7 @@ import { recordDamage } from '../../../node/src/backup/damage.js';
 import { DATA } from '../../../node/src/backup/files.js';
 import { findBackupKey } from '../../../node/src/backup/lock.js';
 import type { Manifest, StoredFile } from '../../../node/src/backup/manifest.js';
-import { mendFiles } from '../../../node/src/backup/mend.js';
+import { repairFiles } from '../../../node/src/backup/repairFiles.js';
 import { classifyFailure, findBackupProblem, findState } from '../../../node/src/backup/state.js';
 
 /** These have checks of their own. */
@@ -15,13 +15,13 @@ export const selectSmallFiles = ({ files }: Manifest): StoredFile[] =>
   files.filter(({ name }) => !LARGE.test(name));
 
 /** It touches the backup's disk only for a file that is damaged. */
-export function mendNodeFiles(dir: string): void {
+export function repairNodeFiles(dir: string): void {
   const dataDir = join(dir, DATA);
   const { repository = '', files = [] } = findState(dataDir, 'saved') ?? {};
   if (files.length === 0 || findBackupProblem(dataDir)?.kind === 'hanging') return;
   const from = { repository, key: findBackupKey(dataDir) };
   try {
-    recordDamage(dataDir, 'files', mendFiles(files, { from, locate: (name) => join(dir, name) }));
+    recordDamage(dataDir, 'files', repairFiles(files, { from, locate: (name) => join(dir, name) }));
   } catch (error) {
     // The save that follows reports what is wrong with the backup's disk.
     if (classifyFailure(error) === undefined) throw error;

@@ -26,7 +26,7 @@ import { BACKUP_BUSY_MS } from '../register/limits.js';
 import { hasRegister, openRegister, useRegister } from '../office/openRegister.js';
 import { listKeptGroups } from '../register/sources.js';
 import { checkImported } from './importedFiles.js';
-import { mendNodeFiles } from './nodeFiles.js';
+import { repairNodeFiles } from './nodeFiles.js';
 
 /** A file of the backup, under its name in the restored folder. */
 interface BackupFile {
@@ -100,7 +100,7 @@ export async function backUpRegister<Result>(
 ): Promise<Result> {
   const { config, file, dir = findRegisterDir({ config }) } = from;
   if (dir === undefined || !hasRegister(dir)) return save([]);
-  mendNodeFiles(dir);
+  repairNodeFiles(dir);
   const { database, backupCopy } = locateRegister(dir);
   const copyAndSave = async (register: Register): Promise<Result> => {
     recordBackup(register, file, 'REPLACE');

@@ -42,6 +42,6 @@ export async function fetchSource(
     onProgress?.('files', ++count, count + 1);
     if (!hasTime()) return { ...intake.counts, hasMore: true };
   }
-  intake.dropMendedEntries();
+  intake.dropFixedEntries();
   return { ...intake.counts, hasMore: false };
 }

@@ -183,7 +183,7 @@ export class Intake {
   }
 
   /** After a complete fetch, which has met every link, subfolder and mail that is still faulty. */
-  dropMendedEntries(): void {
+  dropFixedEntries(): void {
     const register = this.#register;
     const sql = `SELECT id, digest FROM inbox_files WHERE state = 'waiting' AND kind = 'other'
       AND source = ? AND reason ->> 'reason' IN (SELECT value FROM json_each(?))`;

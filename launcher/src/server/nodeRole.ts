@@ -9,7 +9,7 @@ import { createVotingLink } from '../../../community/src/access/votingLink.js';
 import { endAllSessions } from '../../../community/src/console/server/sessions.js';
 import type { Register } from '../../../community/src/register/database.js';
 import { isRestoreUnfinished } from '../../../community/src/backups/claim.js';
-import { mendNodeFiles } from '../../../community/src/backups/nodeFiles.js';
+import { repairNodeFiles } from '../../../community/src/backups/nodeFiles.js';
 import { runNodes } from '../setup/runNodes.js';
 import { findKeptPassword } from '../../../operator/src/keys/keystore.js';
 import type { Caller } from './caller.js';
@@ -47,7 +47,7 @@ export async function startNodeRole(own: RoleOptions): Promise<RunningRole> {
   const dir = own.folders.community;
   if (isRestoreUnfinished(dir))
     throw new ExplainedError('CONFLICT', explain('errors.launcher.restoreUnfinished', { dir }));
-  mendNodeFiles(dir);
+  repairNodeFiles(dir);
   const config = join(dir, 'node.toml');
   const options = loadOptions(config);
   const password = findKeptPassword(keyFileOf(options)) ?? own.password;

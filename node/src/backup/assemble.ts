@@ -15,7 +15,7 @@ import { withStore } from '../store/stopped.js';
 import type { BlockStore } from '../store/store.js';
 import { STORE_DIR } from '../store/storeDir.js';
 import { listDamagedTables } from '../store/tables.js';
-import { cloneFenced, inspectStore, isStoreDamage } from './checkStore.js';
+import { cloneMasked, inspectStore, isStoreDamage } from './checkStore.js';
 import { isOfStore } from './files.js';
 import { findNewestHeight, type LoggedBlock, readLog } from './logFile.js';
 import { findManifest, readFiles, type Unlocked } from './manifest.js';
@@ -85,7 +85,7 @@ async function* readStored(store: BlockStore, after: bigint): AsyncGenerator<Log
 class Assembler {
   readonly damaged: string[] = [];
   /** The damaged stores that still open. */
-  readonly donors: BlockStore[] = [];
+  readonly salvaged: BlockStore[] = [];
   readonly work: string;
   /** The data directory of the new store. */
   readonly fresh: string;
@@ -97,12 +97,12 @@ class Assembler {
     this.fresh = join(this.work, 'fresh');
   }
 
-  async addDonor(dataDir: string): Promise<void> {
+  async addSalvaged(dataDir: string): Promise<void> {
     try {
       const tables = await listDamagedTables(join(dataDir, STORE_DIR));
-      const fenced = join(this.work, `fenced-${this.damaged.length}`);
-      if (tables.length > 0) await cloneFenced(dataDir, fenced, tables);
-      this.donors.push(await openStore(tables.length > 0 ? fenced : dataDir, () => undefined));
+      const masked = join(this.work, `masked-${this.damaged.length}`);
+      if (tables.length > 0) await cloneMasked(dataDir, masked, tables);
+      this.salvaged.push(await openStore(tables.length > 0 ? masked : dataDir, () => undefined));
     } catch (error) {
       if (!isStoreDamage(error)) throw error;
     }
@@ -135,7 +135,7 @@ class Assembler {
     const kept = join(this.work, `${this.damaged.push(copy.path)}`);
     if (!isWhole) return false;
     renameSync(this.fresh, kept);
-    await this.addDonor(kept);
+    await this.addSalvaged(kept);
     return false;
   }
 
@@ -144,7 +144,7 @@ class Assembler {
     const { genesis, dataDir, backup, onProgress } = this.#given;
     const sources = [
       ...logs.map((chain) => (after: bigint) => readLog(chain, after, backup?.key)),
-      ...this.donors.map((donor) => (after: bigint) => readStored(donor, after)),
+      ...this.salvaged.map((store) => (after: bigint) => readStored(store, after)),
     ];
     const replayed = await withStore(this.fresh, async (store): Promise<Replayed> => {
       const { executor, append } = await openOfflineEngine(store, genesis, { dataDir });
@@ -165,17 +165,17 @@ class Assembler {
       return { height, blockTimeMs, replayed: Number(height - first) };
     });
     const known = await Promise.all(logs.map(findNewestHeight));
-    const newestHeight = known.reduce(largest, largest(replayed.height, this.findDonorHeight()));
+    const newestHeight = known.reduce(largest, largest(replayed.height, this.findSalvagedHeight()));
     return { ...replayed, newestHeight, damaged: this.damaged };
   }
 
-  findDonorHeight(): bigint {
-    return this.donors.map((donor) => donor.tip()?.height ?? 0n).reduce(largest, 0n);
+  findSalvagedHeight(): bigint {
+    return this.salvaged.map((store) => store.tip()?.height ?? 0n).reduce(largest, 0n);
   }
 
   /** The transactions that the newest store had accepted, and not yet put into a block. */
   async #takeJournal(store: BlockStore): Promise<void> {
-    const entries = await this.donors[0]?.readJournal().catch((error: unknown) => {
+    const entries = await this.salvaged[0]?.readJournal().catch((error: unknown) => {
       if (!isStoreDamage(error)) throw error;
     });
     if (!entries) return;
@@ -189,7 +189,7 @@ class Assembler {
     for (const copy of copies) {
       if (!(await this.trySound(copy))) continue;
       const found = await this.replay(copy.logs);
-      if (found.height >= this.findDonorHeight()) return found;
+      if (found.height >= this.findSalvagedHeight()) return found;
     }
     if (needsSoundCopy) return undefined;
     await this.unpack();
@@ -212,12 +212,12 @@ export async function assembleStore(given: Assembly): Promise<Assembled | undefi
   const removeWork = (): void => rmSync(assembler.work, { recursive: true, force: true });
   removeWork();
   try {
-    if (given.hasOwnStore) await assembler.addDonor(given.dataDir);
+    if (given.hasOwnStore) await assembler.addSalvaged(given.dataDir);
     const found = await assembler.run();
     if (found !== undefined) renameSync(join(assembler.fresh, STORE_DIR), given.target);
     return found;
   } finally {
-    for (const donor of assembler.donors) await donor.close();
+    for (const store of assembler.salvaged) await store.close();
     removeWork();
   }
 }

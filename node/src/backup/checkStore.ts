@@ -10,7 +10,7 @@ import { linksOf, openStoredState } from '../start.js';
 import { checkStore } from '../store/check.js';
 import { withStore } from '../store/stopped.js';
 import { STORE_DIR } from '../store/storeDir.js';
-import { describeTables, fenceTable, listDamagedTables } from '../store/tables.js';
+import { describeTables, maskDamagedBlocks, listDamagedTables } from '../store/tables.js';
 import type { PackedFile } from './pack.js';
 import { linkStoreFile, useStoreFiles } from './store.js';
 
@@ -42,13 +42,13 @@ function linkFiles(dataDir: string, files: readonly PackedFile[], to: string): v
 }
 
 /** Makes a store in `to` in which reading a damaged part of these tables gives an error. */
-export function cloneFenced(dataDir: string, to: string, tables: readonly string[]): Promise<void> {
-  const fence = (file: PackedFile): PackedFile => {
+export function cloneMasked(dataDir: string, to: string, tables: readonly string[]): Promise<void> {
+  const mask = (file: PackedFile): PackedFile => {
     const name = basename(file.name);
     if (!tables.includes(name)) return file;
-    return { ...file, from: fenceTable(readTable(join(dataDir, STORE_DIR, name))) };
+    return { ...file, from: maskDamagedBlocks(readTable(join(dataDir, STORE_DIR, name))) };
   };
-  return useStoreFiles(dataDir, async (files) => linkFiles(dataDir, files.map(fence), to));
+  return useStoreFiles(dataDir, async (files) => linkFiles(dataDir, files.map(mask), to));
 }
 
 /** One with a bad sector counts as empty. */
@@ -67,9 +67,9 @@ export async function inspectStore(
 ): Promise<string | undefined> {
   const tables = await listDamagedTables(join(dataDir, STORE_DIR));
   if (tables.length > 0 && !isBrief) return describeTables(tables);
-  const scratch = join(dataDir, STORE_DIR, 'fenced');
+  const scratch = join(dataDir, STORE_DIR, 'masked');
   try {
-    if (tables.length > 0) await cloneFenced(dataDir, scratch, tables);
+    if (tables.length > 0) await cloneMasked(dataDir, scratch, tables);
     await withStore(tables.length > 0 ? scratch : dataDir, async (store) => {
       const tip = store.tip()?.height ?? 0n;
       if (tip < height)

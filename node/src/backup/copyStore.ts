@@ -5,7 +5,7 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { findStoreDamage, recordDamage } from './damage.js';
 import { DATA } from './files.js';
 import type { Manifest, StoredFile, Unlocked } from './manifest.js';
-import { hasContent, mendFiles } from './mend.js';
+import { hasContent, repairFiles } from './repairFiles.js';
 import type { PackedFile } from './pack.js';
 import { useStoreFiles } from './store.js';
 
@@ -36,7 +36,11 @@ const isCopied = (files: readonly PackedFile[], stored: readonly StoredFile[]): 
 export async function copyAndVerify(verifying: Verifying): Promise<Manifest> {
   const { dataDir, from, sound, onStep } = verifying;
   const locate = (name: string): string => join(dataDir, relative(DATA, name));
-  const { repaired } = mendFiles(sound?.files ?? [], { from, locate, onFile: () => onStep(false) });
+  const { repaired } = repairFiles(sound?.files ?? [], {
+    from,
+    locate,
+    onFile: () => onStep(false),
+  });
   recordDamage(dataDir, 'store', { repaired });
   // Commands that only save a change need not load the rules.
   const { inspectStoreFiles } = await import('./checkStore.js');

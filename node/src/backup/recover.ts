@@ -87,10 +87,10 @@ async function unpackFiles(from: Unlocked, point: string | undefined, target: Ta
     rmSync(join(target.folder, 'register'), { recursive: true });
     damaged.push(path);
   }
-  throw refuseDamaged(point ?? from.repository);
+  throw refuseBackup(point ?? from.repository);
 }
 
-const refuseDamaged = (path: string): ProtocolError =>
+const refuseBackup = (path: string): ProtocolError =>
   new ProtocolError('FILE_FORMAT', `${path} is damaged or incomplete: restore another backup`);
 
 /** Throws FILE_FORMAT, NOT_ALLOWED, STORE_WRITE. */
@@ -104,7 +104,7 @@ export async function recoverFromRepository(
   const point = source.form === 'point' ? source.file : undefined;
   const { wanted, damaged, isNewest } = await unpackFiles(from, point, target);
   const chain = await recoverChain(from, target);
-  if (chain === undefined) throw refuseDamaged(repository);
+  if (chain === undefined) throw refuseBackup(repository);
   // The source may be an old copy of the folder that the community goes on using.
   const best = await takeNewerBlocks(chain, repository, target);
   return {
@@ -140,7 +140,7 @@ async function rebuildIfDamaged(folder: string): Promise<Replayed> {
 export async function completeFile(file: string, target: Target): Promise<Recovered> {
   const { folder } = target;
   const register = { form: 'file', registerMs: undefined, isRegisterNewest: false } as const;
-  if (target.isRegisterSound?.(folder) === false) throw refuseDamaged(file);
+  if (target.isRegisterSound?.(folder) === false) throw refuseBackup(file);
   const none = { height: 0n, blockTimeMs: undefined, replayed: 0, newestHeight: 0n, damaged: [] };
   if (!hasStore(join(folder, DATA))) return { ...register, ...none };
   const own = await rebuildIfDamaged(folder);

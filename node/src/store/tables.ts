@@ -73,12 +73,12 @@ function listDamagedBlocks(table: Buffer): BlockHandle[] {
 }
 
 /** The table with a type of compression that LevelDB refuses in each damaged block. */
-export function fenceTable(table: Buffer): Buffer {
-  const fenced = Buffer.from(table);
+export function maskDamagedBlocks(table: Buffer): Buffer {
+  const masked = Buffer.from(table);
   for (const { offset, size } of listDamagedBlocks(table))
-    if (offset + size < table.length - FOOTER_BYTES) fenced[offset + size] = 0xff;
-    else fenced.fill(0, table.length - FOOTER_BYTES);
-  return fenced;
+    if (offset + size < table.length - FOOTER_BYTES) masked[offset + size] = 0xff;
+    else masked.fill(0, table.length - FOOTER_BYTES);
+  return masked;
 }
 
 /** The names of the damaged tables. The store may be in use. `pause` follows each table. */

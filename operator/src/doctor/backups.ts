@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Damage, listDamage } from '../../../node/src/backup/damage.js';
-import { hasRotted } from '../../../node/src/backup/mend.js';
+import { isSilentlyDamaged } from '../../../node/src/backup/repairFiles.js';
 import {
   describeBackupProblem,
   findBackupProblem,
@@ -25,11 +25,11 @@ export function computeBackupRatio({ console: site, dataDir }: NodeOptions): num
 const NEXT = 'see docs/operators/backup.md';
 
 /** Any of these may be the file that the other findings come from, so nothing else is read. */
-export function listRottenFiles(dir: string): readonly Finding[] {
+export function listDamagedFiles(dir: string): readonly Finding[] {
   const { files = [] } = findState(join(dir, 'data'), 'saved') ?? {};
   const next = 'connect the backup disk and start Busbar, which repairs the file from the backup';
   return files
-    .filter((file) => hasRotted(join(dir, file.name), file))
+    .filter((file) => isSilentlyDamaged(join(dir, file.name), file))
     .map(({ name }) => fault('files', `${join(dir, name)} was damaged by its disk`, next));
 }
 

@@ -18,7 +18,7 @@ import {
   type Seat,
   toleranceOf,
 } from './community.js';
-import { computeBackupRatio, listBackupFindings, listRottenFiles } from './backups.js';
+import { computeBackupRatio, listBackupFindings, listDamagedFiles } from './backups.js';
 import { type Disk, diskFindings, diskLine, lookAtDisk } from './disk.js';
 import { type Finding, fault, warning, worstFirst } from './finding.js';
 import { folderFindings } from './folder.js';
@@ -103,7 +103,7 @@ export async function examine({ config, genesis: file = '', tell }: Wish): Promi
     const genesis = genesisOf(file);
     return isRefused(genesis) ? unread(file, genesis) : chainAndMachine({ genesis, tell });
   }
-  const [finding] = listRottenFiles(dirname(config));
+  const [finding] = listDamagedFiles(dirname(config));
   if (finding !== undefined) return unread(config, { finding });
   const options = orFinding('options', OPTIONS_NEXT, () => loadOptions(config));
   if (isRefused(options)) return unread(config, options);

@@ -42,7 +42,7 @@ export function flipBit(path: string, at: number, bit = 0): void {
 
 export const APRIL = month.formatReport(`${month.YEAR}-04-01`, 30);
 
-export class RottenSite {
+export class DamagedSite {
   readonly root: string;
   readonly dir: string;
   readonly usb: string;
@@ -59,15 +59,15 @@ export class RottenSite {
       onClock?.(ms);
       setClock(ms);
     };
-    const { path, remove } = createScratchFolder('busbar-rotten-');
+    const { path, remove } = createScratchFolder('busbar-damaged-');
     [this.root, this.remove] = [join(path, 'now'), remove];
     [this.dir, this.usb] = [join(this.root, 'community'), join(this.root, 'usb')];
     [this.config, this.dataDir] = [join(this.dir, 'node.toml'), join(this.dir, 'data')];
   }
 
   /** It is stopped, and `rewind` returns to this state. `onClock` hears of each jump. */
-  static async create(onClock?: (ms: number) => void): Promise<RottenSite> {
-    const made = new RottenSite(onClock);
+  static async create(onClock?: (ms: number) => void): Promise<DamagedSite> {
+    const made = new DamagedSite(onClock);
     const { dir, config } = made;
     await createCommunity({
       dir,

@@ -1,4 +1,4 @@
-// Finds files that have rotted since they were backed up, and writes them again from the backup
+// Finds files that were silently damaged since they were backed up, and writes them again from the backup
 // (reliability D31). A program that changes a file also changes its time; a failing disk does not.
 import { closeSync, fstatSync, openSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -55,27 +55,27 @@ function useStamped<Result>(
 }
 
 /** Whether the file at `path` has the size and time of the stored one, but another content. */
-export function hasRotted(path: string, file: StoredFile): boolean {
+export function isSilentlyDamaged(path: string, file: StoredFile): boolean {
   const { stamp } = file;
   if (stamp === undefined || findExactStamp(path) !== stamp) return false;
   return useStamped({ path, flags: 'r', stamp }, (fd) => hasContent(fd, file)) === false;
 }
 
-export interface Mending {
+export interface Repairing {
   readonly from: Unlocked;
   readonly locate: (name: string) => string;
   readonly onFile?: (() => void) | undefined;
 }
 
 /** It writes in place, because LevelDB keeps its tables open. */
-export function mendFiles(files: readonly StoredFile[], mending: Mending): DamageFound {
+export function repairFiles(files: readonly StoredFile[], repairing: Repairing): DamageFound {
   const remaining: string[] = [];
   let repaired = 0;
   for (const file of files) {
-    const [path, { stamp }] = [mending.locate(file.name), file];
-    mending.onFile?.();
-    if (!hasRotted(path, file)) continue;
-    const chunks = file.chunks.flatMap((hash) => findChunk(mending.from, hash) ?? []);
+    const [path, { stamp }] = [repairing.locate(file.name), file];
+    repairing.onFile?.();
+    if (!isSilentlyDamaged(path, file)) continue;
+    const chunks = file.chunks.flatMap((hash) => findChunk(repairing.from, hash) ?? []);
     const write = (descriptor: number): boolean => {
       writeFileSync(descriptor, Buffer.concat(chunks), { flush: true });
       return true;
