@@ -1,7 +1,7 @@
 // Two months of a volunteer with 20 members (docs/operators/README.md): the installed package, one
 // command, and then only a browser. Where Caddy is installed, all of it goes through the manual's
 // TLS proxy, below a path.
-// The gate runs: /^(?!every view fits)/
+// The gate runs: /^(?!every view fits|<root>|$)/
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
