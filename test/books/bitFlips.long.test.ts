@@ -27,7 +27,8 @@ import { readOwnGenesis } from '../../node/src/process/genesisFile.js';
 import { hashContent } from '../../platform/src/fileGroup.js';
 import { createRandom, type Random } from '../../state/test/whole/random.js';
 import { listRuns } from '../seed.js';
-import { flipBit, DamagedSite } from './damagedSite.js';
+import { DamagedSite } from './damagedSite.js';
+import { flipBit } from './flipBit.js';
 
 /** A kind is drawn first, because most files are chunks of the backup. */
 const KINDS = [

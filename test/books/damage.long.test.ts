@@ -44,7 +44,8 @@ import { examine } from '../../operator/src/doctor/examine.js';
 import { readRealMs } from '../support/followClock.js';
 import { setClock } from './site.js';
 import { until } from '../support/until.js';
-import { APRIL, flipBit, DamagedSite } from './damagedSite.js';
+import { APRIL, DamagedSite } from './damagedSite.js';
+import { flipBit } from './flipBit.js';
 
 const community = await DamagedSite.create();
 after(() => community.stop().then(community.remove));
@@ -91,16 +92,7 @@ async function startWithDamagedLeaf(): Promise<void> {
   flipBit(table, readFileSync(table).indexOf(value.subarray(-8)));
 }
 
-/** Damages a record of a stopped store, as a compaction does that has read a flipped bit. */
-async function spoilRecord(from: Uint8Array): Promise<void> {
-  const kv = await openLevel(store);
-  const [[key, value] = assert.fail()] = (
-    await Array.fromAsync(kv.pages({ from, to: Uint8Array.of(0xff), limit: 1 }))
-  ).flat();
-  await kv.write([{ key, value: value.map((byte, i) => (i === 10 ? byte ^ 1 : byte)) }], true);
-  await kv.close();
-}
-const spoilState = () => spoilRecord(rangeOf(SPACE.state).from);
+const spoilState = () => community.spoilRecord(rangeOf(SPACE.state).from);
 
 test('a damaged record of the state is kept out of the backup, and written again', async () => {
   await startWithDamagedLeaf();
@@ -156,7 +148,7 @@ for (const name of [/^MANIFEST/, /^CURRENT$/])
 
 test('points that verify nothing do not replace the last sound copy', async () => {
   const height = await readStoredHeight();
-  await spoilRecord(heightKey(SPACE.block, 2n));
+  await community.spoilRecord(heightKey(SPACE.block, 2n));
   for (let i = 0; i < 3; i++)
     await useRegister(dir, (register) => backUpCommunity({ config, register }));
   await community.restore();
@@ -181,7 +173,7 @@ test('without a backup, a start rebuilds the state from the blocks, and loses no
   await community.start();
   assert.match(readReport(), /have been repaired/);
   await community.stop();
-  await spoilRecord(heightKey(SPACE.block, 2n));
+  await community.spoilRecord(heightKey(SPACE.block, 2n));
   const height = await readStoredHeight();
   await assert.rejects(community.start(), { code: 'STORE_DAMAGED', message: /Delete nothing/ });
   assert.equal(await readStoredHeight(), height);
@@ -391,7 +383,7 @@ test('a check writes to no table that a compaction has just made', async () => {
 });
 
 test('with a damaged old record, a whole backup is written, but replaces no file', async () => {
-  await spoilRecord(rangeOf(SPACE.index).from);
+  await community.spoilRecord(rangeOf(SPACE.index).from);
   const save = () => saveBackup(join(root, 'whole.backup'), { config, hasBlocks: true });
   await save();
   assert.match(askDoctor(), /are damaged/);

@@ -1,5 +1,5 @@
 // A sole validator with a billed month and an encrypted backup, whose disks can flip a bit.
-import { execFileSync } from 'node:child_process';
+import assert from 'node:assert/strict';
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { backUpIfDue, listBackups } from '../../community/src/backups/backUp.js';
@@ -16,29 +16,12 @@ import { createCommunity } from '../../launcher/src/setup/create.js';
 import { ANY_PORTS, findFreePorts } from '../../launcher/src/setup/ports.js';
 import { finishRestore, restoreCommunity } from '../../launcher/src/setup/restore.js';
 import { findState } from '../../node/src/backup/state.js';
+import { openLevel } from '../../node/src/store/level.js';
 import { createScratchFolder } from '../../platform/src/scratch.js';
 import { copyFolder } from '../support/copyFolder.js';
 import { until } from '../support/until.js';
+import { flipBit } from './flipBit.js';
 import { findToday, Site, setClock, startCommunity } from './site.js';
-
-const FLIP = `
-  const { openSync, readSync, writeSync } = require('node:fs');
-  const [path, at, bit] = process.argv.slice(1);
-  const [file, byte] = [openSync(path, 'r+'), Buffer.alloc(1)];
-  readSync(file, byte, 0, 1, Number(at));
-  byte[0] ^= 1 << Number(bit);
-  writeSync(file, byte, 0, 1, Number(at));`;
-
-/**
- * As a disk does it, without changing the file's time. Another process does it, because closing
- * the register's file would drop this one's locks.
- */
-export function flipBit(path: string, at: number, bit = 0): void {
-  const { mtimeNs } = statSync(path, { bigint: true });
-  execFileSync(process.execPath, ['-e', FLIP, path, `${at}`, `${bit}`]);
-  const time = `@${mtimeNs / 1_000_000_000n}.${`${mtimeNs % 1_000_000_000n}`.padStart(9, '0')}`;
-  execFileSync('touch', ['-c', '-d', time, path]);
-}
 
 export const APRIL = month.formatReport(`${month.YEAR}-04-01`, 30);
 
@@ -167,6 +150,23 @@ export class DamagedSite {
   async passDay(): Promise<void> {
     await this.skipDay();
     await backUpIfDue(this.site.office);
+  }
+
+  /** Damages a record of a stopped store, as a compaction does that has read a flipped bit. */
+  async spoilRecord(from: Uint8Array): Promise<void> {
+    const kv = await openLevel(join(this.dataDir, 'store'));
+    const [[key, value] = assert.fail()] = (
+      await Array.fromAsync(kv.pages({ from, to: Uint8Array.of(0xff), limit: 1 }))
+    ).flat();
+    await kv.write([{ key, value: value.map((byte, i) => (i === 10 ? byte ^ 1 : byte)) }], true);
+    await kv.close();
+  }
+
+  /** Damages a running store so that only a start can repair it, and lets a check find that. */
+  async spoilManifest(): Promise<void> {
+    const store = join(this.dataDir, 'store');
+    flipBit(join(store, readdirSync(store).find((name) => name.startsWith('MANIFEST')) ?? ''), 12);
+    await this.site.call('backups_create', {});
   }
 
   /** The paths of all files with content, from the folder that has the community and its backup. */

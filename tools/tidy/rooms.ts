@@ -152,7 +152,7 @@ export const WAYS: Readonly<Record<Room, readonly Way[]>> = {
     {
       to: 'node',
       from: /^operator\/src\/doctor\//,
-      only: /^node\/src\/(roles|backup\/(damage|repairFiles|state)|clockGuard\/(problem|\w+Time))\.ts$/,
+      only: /^node\/src\/(roles|backup\/(damage|repair|state)|clockGuard\/(problem|\w+Time))\.ts$/,
     },
   ],
   community: [

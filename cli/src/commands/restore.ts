@@ -63,7 +63,13 @@ const beginWith =
 
 async function restore(file: string, options: RestoreOptions): Promise<void> {
   const { dir, trust, erasures, json } = options;
-  const backup = { file, keys: readOptionalCode(options.recoveryCode), isRegisterSound };
+  const onProgress = (height: bigint): void => printRestoreEvent({ kind: 'executed', height });
+  const backup = {
+    file,
+    keys: readOptionalCode(options.recoveryCode),
+    isRegisterSound,
+    onProgress,
+  };
   const { password, state } = await restoreBackup(backup, dir, beginWith(trust), async (folder) => {
     const erasureLists = await restoreRegister(folder, { file, erasures });
     if (erasureLists !== undefined) printRestoreEvent({ kind: 'register', file, erasureLists });

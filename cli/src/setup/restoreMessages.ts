@@ -8,6 +8,7 @@ import { explainRestore } from '../../../community/src/billing/restoreReport.js'
 import type { Office } from '../../../community/src/register/office.js';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { formatCount } from '../../../core/src/plural.js';
+import { createProgressPrinter } from '../printing/progress.js';
 
 const RECOVER_LATER =
   'If a neighbour has a newer copy of the register, take it with busbar recover.';
@@ -21,6 +22,8 @@ function describeEvent(event: RestoreEvent): string {
         : `the member register is restored. There is no ${locateBackupErasures(event.file)}: if ` +
             'members were erased after this backup, erase them again, or restore with ' +
             '--erasures FILE';
+    case 'executed':
+      return `Checked the blocks up to height ${event.height}.`;
     case 'portChanged':
       return `Port ${event.from} is in use, so ${event.purpose} must connect to ${event.to}.`;
     case 'noBackupFolder':
@@ -59,8 +62,10 @@ function describeEvent(event: RestoreEvent): string {
   }
 }
 
+const printProgress = createProgressPrinter();
+
 export const printRestoreEvent = (event: RestoreEvent): void =>
-  printDiagnostic(describeEvent(event));
+  (event.kind === 'executed' ? printProgress : printDiagnostic)(describeEvent(event));
 
 export const OTHER_VALIDATORS =
   'The community has other validators, so this node first fetches their blocks and votes only a ' +

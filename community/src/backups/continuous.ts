@@ -9,7 +9,7 @@ import { isInContainer } from '../../../platform/src/container.js';
 import { recordDamage } from '../../../node/src/backup/damage.js';
 import { listPointPaths } from '../../../node/src/backup/findSource.js';
 import { findManifest, type Manifest, type StoredFile } from '../../../node/src/backup/manifest.js';
-import { stampFiles } from '../../../node/src/backup/repairFiles.js';
+import { stampFiles } from '../../../node/src/backup/repair.js';
 import { LATEST, POINT } from '../../../node/src/backup/repository.js';
 import { gatherNodeFiles } from '../../../node/src/backup/save.js';
 import { measureFolder, Saving } from '../../../node/src/backup/saving.js';
@@ -292,7 +292,10 @@ async function save(office: BackupOffice, wish: SaveWish, claim: Claim) {
   return wantsPoint ? points.find((point) => point.madeMs === madeMs) : undefined;
 }
 
-/** Where the disk is full, the older copy of the store makes room, for the node too. */
+/**
+ * Tries once more after it has built damaged indexes again, or has made room on a full disk by
+ * deleting the older copy of the store.
+ */
 async function saveOrRemedy(office: BackupOffice, wish: SaveWish, dataDir: string) {
   const claim = updateClaim(office.config);
   try {

@@ -70,10 +70,12 @@ export async function checkImported(
     if (findSoundFile(folder, hash) === undefined) damaged.set(hash, index);
     onFile?.();
   }
+  // Only the daily check searches the backups again for a file that they did not have.
+  const earlier = suspects === undefined ? [] : (findDamage(dataDir, 'imports')?.remaining ?? []);
+  for (const hash of earlier) damaged.delete(hash);
   if (damaged.size === 0 && suspects !== undefined) return [];
   const found = damaged.size;
   for (const from of found === 0 ? [] : backups) await fetchSound(register, from, damaged);
-  const earlier = suspects === undefined ? [] : (findDamage(dataDir, 'imports')?.remaining ?? []);
   // An erasure may have deleted a file meanwhile.
   const kept = new Set(listAll().map(({ hash }) => hash));
   const remaining = [...new Set([...earlier, ...damaged.keys()])].filter((hash) => kept.has(hash));

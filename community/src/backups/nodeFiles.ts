@@ -5,7 +5,7 @@ import { recordDamage } from '../../../node/src/backup/damage.js';
 import { DATA } from '../../../node/src/backup/files.js';
 import { findBackupKey } from '../../../node/src/backup/lock.js';
 import type { Manifest, StoredFile } from '../../../node/src/backup/manifest.js';
-import { repairFiles } from '../../../node/src/backup/repairFiles.js';
+import { repairFiles } from '../../../node/src/backup/repair.js';
 import { classifyFailure, findBackupProblem, findState } from '../../../node/src/backup/state.js';
 
 /** These have checks of their own. */

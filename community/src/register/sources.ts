@@ -167,7 +167,8 @@ export function repairSourceFile(register: Register, bytes: Uint8Array): string 
   const hash = Buffer.from(name, 'hex');
   // The transaction keeps an erasure from dropping the file in between.
   return register.transact(() => {
-    if (!listKeptHashes(register).includes(name)) return undefined;
+    const isWhole = listSourcesOfHash(register, hash).some(({ isStored }) => isStored);
+    if (!isWhole && !listKeptHashes(register).includes(name)) return undefined;
     storeSourceFile(register, hash, bytes);
     return name;
   });

@@ -133,7 +133,13 @@ export async function restoreCommunity(
     await adaptToMachine(config, { homesHost, report });
     writeText(join(folder, RESTORED), JSON.stringify(facts), { flush: true });
   };
-  await restoreBackup({ file, keys, isRegisterSound }, dir, async () => undefined, finish);
+  const onProgress = (height: bigint): void => report?.({ kind: 'executed', height });
+  await restoreBackup(
+    { file, keys, isRegisterSound, onProgress },
+    dir,
+    async () => undefined,
+    finish,
+  );
 }
 
 /** A whole backup enters itself in the register just before it copies it. */

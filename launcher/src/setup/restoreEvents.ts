@@ -9,6 +9,7 @@ export type RestoreEvent =
       readonly from: number;
       readonly to: number;
     }
+  | { readonly kind: 'executed'; readonly height: bigint }
   | { readonly kind: 'noBackupFolder'; readonly folder: string }
   | { readonly kind: 'homesHost'; readonly host: string }
   | { readonly kind: 'waiting' }

@@ -5,7 +5,7 @@ import type { Genesis } from '../../../state/src/genesis/genesis.js';
 import { findStoreDamage, recordDamage } from './damage.js';
 import { DATA } from './files.js';
 import type { Manifest, StoredFile, Unlocked } from './manifest.js';
-import { hasContent, repairFiles } from './repairFiles.js';
+import { hasContent, repairFiles } from './repair.js';
 import type { PackedFile } from './pack.js';
 import { useStoreFiles } from './store.js';
 

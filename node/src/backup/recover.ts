@@ -38,16 +38,22 @@ export interface Target extends Unlocking {
   /** Each call gives a writer for one more set of files. */
   readonly createTake: () => TakeFile;
   readonly isRegisterSound?: ((folder: string) => boolean) | undefined;
+  /** Called for each block that is executed again. */
+  readonly onProgress?: ((height: bigint) => void) | undefined;
 }
 
 /** Undefined if no store can be made. */
-function recoverChain(backup: Unlocked, { folder }: Target): Promise<Assembled | undefined> {
+function recoverChain(
+  backup: Unlocked,
+  { folder, onProgress }: Target,
+): Promise<Assembled | undefined> {
   const genesis = readGenesisFile(join(folder, GENESIS));
   return assembleStore({
     genesis,
     backup,
     dataDir: join(folder, DATA),
     target: join(folder, STORE),
+    onProgress,
   });
 }
 
@@ -125,11 +131,12 @@ function readTip(dataDir: string): Promise<Replayed> {
 }
 
 /** Earlier releases wrote a file without checking the store. Its blocks may still be sound. */
-async function rebuildIfDamaged(folder: string): Promise<Replayed> {
+async function rebuildIfDamaged({ folder, onProgress }: Target): Promise<Replayed> {
   const [dataDir, store] = [join(folder, DATA), join(folder, STORE)];
   const [genesis, target] = [readGenesisFile(join(folder, GENESIS)), `${store}.rebuilt`];
   const isSound = (await inspectStore(dataDir, { genesis })) === undefined;
-  const found = isSound || (await assembleStore({ genesis, dataDir, target, hasOwnStore: true }));
+  const found =
+    isSound || (await assembleStore({ genesis, dataDir, target, hasOwnStore: true, onProgress }));
   if (typeof found !== 'object') return readTip(dataDir);
   rmSync(store, { recursive: true });
   renameSync(target, store);
@@ -143,7 +150,7 @@ export async function completeFile(file: string, target: Target): Promise<Recove
   if (target.isRegisterSound?.(folder) === false) throw refuseBackup(file);
   const none = { height: 0n, blockTimeMs: undefined, replayed: 0, newestHeight: 0n, damaged: [] };
   if (!hasStore(join(folder, DATA))) return { ...register, ...none };
-  const own = await rebuildIfDamaged(folder);
+  const own = await rebuildIfDamaged(target);
   const chain = { ...none, ...own, newestHeight: own.height };
   return { ...register, ...(await takeNewerBlocks(chain, file, target)) };
 }

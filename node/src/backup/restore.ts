@@ -31,7 +31,7 @@ export interface Restored<State> {
 /** Begins the node of a folder with a snapshot. */
 export type Begin<State> = (folder: string, snapshot: string) => Promise<State>;
 
-interface Backup extends Pick<Target, 'keys' | 'isRegisterSound'> {
+interface Backup extends Pick<Target, 'keys' | 'isRegisterSound' | 'onProgress'> {
   readonly file: string;
 }
 
@@ -49,8 +49,7 @@ export async function restoreBackup<State>(
   /** Runs on the unpacked folder, before it gets its name. */
   finish?: (folder: string, recovered: Recovered) => void | Promise<void>,
 ): Promise<Restored<State>> {
-  const { file, keys, isRegisterSound }: Backup =
-    typeof backup === 'string' ? { file: backup } : backup;
+  const { file, ...given }: Backup = typeof backup === 'string' ? { file: backup } : backup;
   const to = resolve(dir);
   if (existsSync(to) && readdirSync(to).length > 0)
     throw new ProtocolError(
@@ -66,8 +65,7 @@ export async function restoreBackup<State>(
     const target = {
       folder: beside,
       dataDir: join(beside, DATA),
-      keys,
-      isRegisterSound,
+      ...given,
       createTake: () => createTake(beside),
     };
     const has = (name: string): boolean => existsSync(join(beside, name));

@@ -91,7 +91,11 @@ async function rebuild(opening: Opening, damage: string, isUsable: boolean): Pro
   }
   if (!found || found.height < found.newestHeight || found.height < findNotedHeight(dataDir)) {
     remove();
-    log.warn({}, 'the store could not be rebuilt, because no sound copy of some blocks is here');
+    const error =
+      repository && !existsSync(repository)
+        ? "the backup's disk is missing: connect it, and start again"
+        : 'a part of the store has no sound copy, here or in a backup';
+    log.warn({ error }, 'the store could not be rebuilt');
     return false;
   }
   renameSync(target, locateRebuilt(dataDir));

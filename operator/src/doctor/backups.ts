@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { formatEnglish } from '../../../messages/src/explainedError.js';
 import { type Damage, listDamage } from '../../../node/src/backup/damage.js';
-import { isSilentlyDamaged } from '../../../node/src/backup/repairFiles.js';
+import { isSilentlyDamaged } from '../../../node/src/backup/repair.js';
 import {
   describeBackupProblem,
   findBackupProblem,

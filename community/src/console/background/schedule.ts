@@ -3,6 +3,7 @@ import { ignoreRefusal } from '../../../../core/src/errors.js';
 import { HOUR_MS, MINUTE_MS } from '../../../../core/src/time.js';
 import { ExplainedError, explainError } from '../../../../messages/src/explainedError.js';
 import { type Explanation, explain } from '../../../../messages/src/explanation.js';
+import { checkNotDamaged } from '../../register/damage.js';
 import type { Office } from '../../register/office.js';
 import { findCodedError } from '../failure.js';
 import { type JobKind, readJobStates, writeJobState } from '../jobStates.js';
@@ -18,6 +19,8 @@ const MAX_INTERRUPTIONS = 3;
 const FIRST_RETRY_MS = MINUTE_MS;
 /** A full disk, and a node that is starting, stopping or busy. */
 const LOCAL_CODES: readonly string[] = ['STORE_WRITE', 'RPC_UNREACHABLE', 'RPC_LIMIT'];
+/** One checks a damaged register again, and the other reports it. */
+const JOBS_DESPITE_DAMAGE: readonly JobKind[] = ['upkeep', 'treasurer'];
 
 interface Failure {
   readonly code?: string | undefined;
@@ -116,6 +119,7 @@ async function runJob(office: Office, job: BackgroundJob): Promise<void> {
     return performance.now() < endMs;
   };
   try {
+    if (!JOBS_DESPITE_DAMAGE.includes(job.kind)) checkNotDamaged(register);
     const { text, hasMore } = await job.run(office, hasTime);
     const nextMs = register.now() + (hasMore ? 0 : job.everyMs);
     writeJobState(register, name, { lastMs, result: text, nextMs });

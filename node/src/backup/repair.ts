@@ -1,5 +1,5 @@
-// Finds files that were silently damaged since they were backed up, and writes them again from the backup
-// (reliability D31). A program that changes a file also changes its time; a failing disk does not.
+// Finds files that were damaged since their backup, and writes them again from it (reliability
+// D31). A program that changes a file also changes its time; a failing disk does not.
 import { closeSync, fstatSync, openSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
