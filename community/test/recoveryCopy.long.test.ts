@@ -18,6 +18,7 @@ import { formatRecoveryCode, parseRecoveryCode } from '../../core/src/recoveryCo
 import { openCopyFiles, PieceFolder } from '../../node/src/registerCopy/files.js';
 import { CopyHolder } from '../../node/src/registerCopy/holder.js';
 import { RegisterCopyService } from '../../node/src/registerCopy/service.js';
+import { hashContent } from '../../platform/src/fileGroup.js';
 import type { RpcClient } from '../../rpc/src/client/typedClient.js';
 import { createTempFolder } from '../../test/support/tempFolder.js';
 import { beginCall, endCall } from '../src/access/apiCalls.js';
@@ -34,7 +35,7 @@ import { updateCopy } from '../src/recovery/update.js';
 import { locateRegister, type Register } from '../src/register/database.js';
 import { addMember, listMembers } from '../src/register/members.js';
 import { locateSource, storeSourceFile } from '../src/register/sources.js';
-import { dropChecksums } from '../src/register/checksums.js';
+import { CHECKSUMS, checkRows, dropChecksums } from '../src/register/checksums.js';
 
 const [CENTRE, NEIGHBOUR] = ['c'.repeat(64), 'd'.repeat(64)];
 const MAIL = { host: 'mail.example', port: 587, user: 'office', from: 'office@example.org' };
@@ -157,7 +158,8 @@ test('the code brings back every row and file, and the copy has no password', as
   centre.add('Ünal "<b>" 王\n[1]');
   eraseMember(register, centre.add('Gone'));
   addDeliveries(register, 700);
-  const [hash, source] = [new Uint8Array(32), Buffer.alloc(2_500_000, 'a source file')];
+  const source = Buffer.alloc(2_500_000, 'a source file');
+  const hash = Buffer.from(hashContent(source), 'hex');
   const secured = { security: 'tls', allowSelfSigned: false } as const;
   writeMailSettings(register, { ...MAIL, ...secured, password: 'mail secret' });
   register.transact(() => {
@@ -175,7 +177,7 @@ test('the code brings back every row and file, and the copy has no password', as
     assert.ok(!readFileSync(join(neighbour.files.heldPieces.path, name)).includes('example.org'));
 
   const tables = readSchema(register).flatMap(({ type, name }) =>
-    type === 'table' && ![...LOCAL_TABLES, 'meta'].includes(name) ? [name] : [],
+    type === 'table' && ![...LOCAL_TABLES, 'meta', CHECKSUMS].includes(name) ? [name] : [],
   );
   const listColumns = (name: string): string =>
     register.get('SELECT 1 FROM pragma_table_list(?) WHERE wr', name) ? '*' : '_rowid_, *';
@@ -187,6 +189,7 @@ test('the code brings back every row and file, and the copy has no password', as
   await useRegister(await neighbour.recover(code), (recovered) => {
     assert.deepEqual(readRows(recovered), readRows(register));
     assert.deepEqual(listSql(recovered), listSql(register));
+    checkRows(recovered);
     assert.ok(readFileSync(locateSource(recovered, hash)).equals(source));
     assert.deepEqual(readMailSettings(recovered), { ...MAIL, ...secured, password: '' });
     assert.deepEqual(listOperators(recovered), []);

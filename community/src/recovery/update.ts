@@ -10,7 +10,7 @@ import { findSoundFile, joinGroup } from '../../../platform/src/fileGroup.js';
 import { type CopyFiles, measureFreeBytes } from '../../../node/src/registerCopy/files.js';
 import { ERASURE_PREFIX_BYTES, manifestField } from '../../../node/src/registerCopy/format.js';
 import { seal } from '../../../node/src/registerCopy/sealing.js';
-import { CHECKSUMS, checkRows } from '../register/checksums.js';
+import { CHECKSUMS, checkRows, TRIGGER_PREFIX } from '../register/checksums.js';
 import { locateRegister, type Register } from '../register/database.js';
 import { computeErasureMark, findErasures } from '../register/erasureList.js';
 import { listKeptGroups } from '../register/sources.js';
@@ -116,7 +116,8 @@ async function sealSources(register: Register, sealer: Sealer) {
 /** The summary is sealed last. */
 async function sealRegister(register: Register, sealer: Sealer, community: Community) {
   checkRows(register);
-  const schema = readSchema(register);
+  // Every change sends the schema again, and a recovery creates these many triggers anyway.
+  const schema = readSchema(register).filter(({ name }) => !name.startsWith(TRIGGER_PREFIX));
   const isCopied = (name: string): boolean => name !== CHECKSUMS && !LOCAL_TABLES.includes(name);
   const tables = schema.flatMap(({ type, name }) => (type === 'table' ? [name] : []));
   const rows: CopyIndex['rows'][number][] = [];

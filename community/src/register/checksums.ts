@@ -8,7 +8,7 @@ import { locateRegister, Register } from './database.js';
 import type { RegisterExtension } from './extension.js';
 
 export const CHECKSUMS = 'checksums';
-const TRIGGER_PREFIX = 'checksum_';
+export const TRIGGER_PREFIX = 'checksum_';
 
 export const CHECKSUM_TABLES: RegisterExtension = {
   name: 'checksums',
@@ -52,7 +52,7 @@ export function dropChecksums(register: Register): void {
 export function createChecksums(register: Register): void {
   dropChecksums(register);
   const tables = register.all<{ id: number; name: string }>(
-    `SELECT rowid AS id, name FROM sqlite_schema
+    `SELECT row_number() OVER (ORDER BY name) AS id, name FROM sqlite_schema
      WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name != '${CHECKSUMS}'`,
   );
   for (const { id, name } of tables) {
@@ -66,10 +66,12 @@ export function createChecksums(register: Register): void {
          BEGIN UPDATE ${CHECKSUMS} SET sum = sum ${change} WHERE id = ${id}; END`,
       );
   }
-  register.exec(`INSERT INTO ${CHECKSUMS}
-    SELECT rowid, name, ${DEFINITION}, NULL FROM sqlite_schema WHERE sql IS NOT NULL`);
+  const insert = `INSERT INTO ${CHECKSUMS}
+    SELECT ?, name, ${DEFINITION}, ? FROM sqlite_schema WHERE`;
   for (const { id, name } of tables)
-    register.run(`UPDATE ${CHECKSUMS} SET sum = ? WHERE id = ?`, sumRows(register, name), id);
+    register.run(`${insert} name = ?`, id, sumRows(register, name), name);
+  const others = `sql IS NOT NULL AND name NOT IN (SELECT name FROM ${CHECKSUMS})`;
+  register.run(`${insert} ${others}`, undefined, undefined);
 }
 
 export const refuseDamaged = ({ dir }: Register, message: string): ExplainedError =>
