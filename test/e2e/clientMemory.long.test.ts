@@ -136,9 +136,11 @@ test('a home outlasts the unread batches of its owner and of a program', async (
     [program, owner, 'the program panel'],
   ] as const) {
     const check = async () => assert.ok(await call(url, other, 'my_home'), output.log);
+    // More than a client's share of connections: a program's share of the processor can keep it
+    // from ever filling its share of memory.
     await sendWaves(
       3,
-      () => floodOverHttp({ url, token, body: DISCOVERIES, connections: 40 }),
+      () => floodOverHttp({ url, token, body: DISCOVERIES, connections: 80 }),
       check,
     );
     checkLog(output.log, client, token);

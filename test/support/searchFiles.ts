@@ -92,13 +92,24 @@ function inflateCell(cell: Uint8Array): Uint8Array {
   }
 }
 
+/** The pages in a write-ahead log that the database no longer has. Its tables show the others. */
+function* listFormerPages(log: Buffer, database: Buffer): Generator<Buffer> {
+  const size = database.readUInt16BE(16);
+  // The log's header has 32 bytes, and that of each frame 24.
+  for (let at = 32; at + 24 < log.length; at += 24 + size) {
+    const [page, end] = [log.subarray(at + 24, at + 24 + size), log.readUInt32BE(at) * size];
+    if (!page.equals(database.subarray(end - size, end))) yield page;
+  }
+}
+
 /** Yields each table, and then the file without its tables, which leaves what SQLite has freed. */
 function* unpackDatabase(bytes: Buffer, log: Buffer | undefined): Generator<Piece> {
   const path = join(createTempFolder('search'), 'copy');
   writeFileSync(path, bytes);
   if (log) writeFileSync(`${path}-wal`, log);
-  if (log) yield ['log', log];
   const database = new DatabaseSync(path, { readBigInts: true });
+  database.exec('PRAGMA wal_checkpoint');
+  if (log) for (const page of listFormerPages(log, readFileSync(path))) yield ['log', page];
   database.exec('PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; PRAGMA synchronous = OFF');
   const sql = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%'";
   for (const { name } of database.prepare(sql).all()) {

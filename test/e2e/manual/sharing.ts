@@ -5,6 +5,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 
 import { join } from 'node:path';
 import { formatToday, setClock, waitForCode } from '../../../community/test/wrongClock.js';
 import { DAY_MS } from '../../../core/src/time.js';
+import { findState, writeState } from '../../../node/src/backup/state.js';
 import { connectTo } from '../../../operator/src/connection/client.js';
 import { until } from '../../support/until.js';
 import { Computer } from './computer.js';
@@ -102,6 +103,10 @@ export async function fillDisk(centre: Computer): Promise<void> {
 export async function restoreDamagedStore(centre: Computer): Promise<void> {
   await centre.stop();
   damageStore(centre);
+  // As if the newest blocks had not reached the backup. Otherwise a start would rebuild the store.
+  const dataDir = join(centre.dir, 'data');
+  const log = findState(dataDir, 'log') ?? assert.fail();
+  writeState(dataDir, 'log', { ...log, height: `${BigInt(log.height) + 10n}` });
   await centre.type('backup: community.set-aside', /^$/, { cwd: 'busbar' });
   await centre.start('waiting');
   const { setAside } = await centre.press('state');
