@@ -46,6 +46,8 @@ const PASSING = /\.(part|next)$|\/store\/check\//;
 const NODE_FILES = ['genesis.json', 'keys/node.json', 'password', 'register/erasures.txt'];
 /** Nothing reads these: LevelDB's own messages, and the empty databases that serve as locks. */
 const UNREAD = /\/(LOG|LOG\.old|\w+\.lock.*)$/;
+/** Only a start reads these notes, and it must write a damaged one again. */
+const READ_AT_START = /\/data\/(genesis-checked|release)$/;
 
 const clock = new SharedClock();
 const community = await DamagedSite.create((ms) => clock.setAhead(ms - readRealMs()));
@@ -172,6 +174,7 @@ async function play(random: Random, trace: string[]): Promise<void> {
   assert.deepEqual(readFiles(community.dir), files);
   if (!reports.includes('store'))
     assert.equal(await inspectStore(community.dataDir, { genesis }), undefined);
+  if (READ_AT_START.test(name)) await site.start().then(() => site.halt());
   const isStillFlipped = flipped && existsSync(path) && readFileSync(path).equals(flipped);
   assert.ok(seen.size > 0 || !isStillFlipped || UNREAD.test(name), 'the flip went unnoticed');
 
